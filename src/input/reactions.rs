@@ -79,7 +79,7 @@ pub(super) fn notify(world: &mut World, command: &PageCommand) {
     if ends_tour(command) {
         world.write_message(TourMessage::End);
     }
-    if matches!(command, Go(Navigate::Dismiss | Navigate::Escape { .. })) {
+    if matches!(command, Go(Navigate::Dismiss | Navigate::Escape)) {
         world.resource_mut::<Labs>().cancel_loading();
     }
     world.write_message_batch(confirmation(command));
@@ -101,7 +101,7 @@ fn requests_play(command: &PageCommand, labs: &Labs) -> bool {
 const fn moves_on(command: &PageCommand) -> bool {
     matches!(
         command,
-        Go(Navigate::Dismiss | Navigate::Escape { .. })
+        Go(Navigate::Dismiss | Navigate::Escape)
             | Feature(
                 FeatureCommand::Lab(_)
                     | FeatureCommand::Script(_)

@@ -60,7 +60,7 @@ impl Navigator for Commands<'_, '_> {
 /// Moves to the next location, and carries out the effects of that.
 pub(crate) fn navigate(world: &mut World, event: Navigate) {
     let (next, effects) = transition(world.resource::<Page>(), event, &facts(world));
-    // The scene crate draws the selection, and doesn't know the page.
+    // The `cluster3d` crate draws the selection, and doesn't know the page.
     world.resource_mut::<Selected>().set_if_neq(Selected(next.selection().to_vec()));
     let mut page = world.resource_mut::<Page>();
     // Slides are captions.

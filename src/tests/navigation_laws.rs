@@ -87,7 +87,7 @@ fn commands_give_the_same_result_in_one_frame_or_in_several() {
     let is_synchronous = |command: &PageCommand| {
         !matches!(
             command,
-            PageCommand::Navigate(Navigate::Dismiss | Navigate::Escape { .. } | Navigate::OpenLevel(_))
+            PageCommand::Navigate(Navigate::Dismiss | Navigate::Escape | Navigate::OpenLevel(_))
         )
     };
     for sequence in sequences(is_synchronous) {

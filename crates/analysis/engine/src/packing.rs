@@ -1,5 +1,6 @@
 //! How well a schedule packs GPU pods, by the definitions of k8s-gpu-scheduler-lab, so that its published results can be
-//! reproduced. Unlike the detailed metrics, its time window starts at 0, and it samples the cluster as its schedulers do.
+//! reproduced. The time window starts at 0, unlike that of the detailed metrics, and the cluster is sampled at each tick of
+//! the scheduler.
 
 use switchyard_model::{Fleet, Job, SimTime};
 use switchyard_scheduler::Run;

@@ -58,7 +58,7 @@ fn rename(value: &mut Value, pseudonyms: &BTreeMap<Arc<str>, String>) {
                 match (key.as_str(), &mut *value) {
                     ("resource", Value::String(name)) => *name = of_resource(name),
                     ("resources", Value::Object(map)) if map.values().all(Value::is_number) => {
-                        rename_keys(map, &of_resource)
+                        rename_keys(map, &of_resource);
                     }
                     (key, Value::Object(map)) if BY_NAME.contains(&key) => {
                         rename_keys(map, &renamed);

@@ -63,8 +63,8 @@ pub enum RowGroup {
 
 /// The rows that follow the [`main`] ones.
 pub fn additional(trials: &[&Trial]) -> Vec<Quantity> {
-    let is_telling = |metric: &Metric| trials.iter().any(|trial| metric.is_telling(trial));
-    Metric::shown_in(Place::Comparison).into_iter().filter(is_telling).map(Quantity::of_metric).collect()
+    let needs_row = |metric: &Metric| trials.iter().any(|trial| metric.needs_row(trial));
+    Metric::shown_in(Place::Comparison).into_iter().filter(needs_row).map(Quantity::of_metric).collect()
 }
 
 /// The rows that a price adds: the cost of the cluster, and of each of the `shown` metrics that is in GPU-hours.

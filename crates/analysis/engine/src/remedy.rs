@@ -18,9 +18,11 @@ pub(crate) fn candidates(now: &Reliability, jobs: &[Job], nodes: u32, awaits_rep
     let interval = |interval: Option<SimDuration>| (interval != now.checkpoint).then_some(interval);
     let without = |time: SimDuration| (!time.is_zero()).then_some(SimDuration::ZERO);
 
-    let mut both = RunSpec::default();
-    both.repair = Some(Repair::Fixed(SimDuration::ZERO)).filter(|repair| *repair != now.repair);
-    both.checkpoint = interval(is_reached.then_some(young));
+    let both = RunSpec {
+        repair: Some(Repair::Fixed(SimDuration::ZERO)).filter(|repair| *repair != now.repair),
+        checkpoint: interval(is_reached.then_some(young)),
+        ..RunSpec::default()
+    };
     let (mut mildest, mut ideal) = (both.clone(), both.clone());
     if awaits_repairs {
         mildest.checkpoint = None;

@@ -171,7 +171,7 @@ impl RunSource {
 impl RunRequest {
     /// The request for a run that arrives as a scenario. It names the scenario's file only if flags can't describe it.
     pub(crate) fn for_scenario(scenario: &Scenario, jobs: &JobSource) -> RunRequest {
-        let (mut request, environment) = (RunRequest::default(), scenario.environment.clone());
+        let (mut request, environment) = (RunRequest::default(), &scenario.environment);
         let RunRequest { spec, input, .. } = &mut request;
         input.format.skip_damaged = jobs.trace_file().is_some();
         if !scenario.policies.is_empty()

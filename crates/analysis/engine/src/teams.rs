@@ -26,7 +26,7 @@ pub struct TeamResult {
     /// The mean of the total time pending. Like the next two, it is `None` if no job started.
     pub mean_wait_s: Option<f64>,
     pub mean_to_last_start_s: Option<f64>,
-    /// The mean wait under its ID.
+    /// The same as `mean_wait_s`.
     pub mean_pending_s: Option<f64>,
     pub preemptions: usize,
     pub lost_gpu_h: f64,
@@ -246,7 +246,7 @@ impl TeamTable {
         };
         let mut columns = vec![("jobs".to_owned(), shown.iter().map(jobs).collect())];
         columns.extend(TeamMetric::ALL.map(column));
-        let about = TeamMetric::ALL.map(|metric| metric.definition()).join(" ");
+        let about = TeamMetric::ALL.map(TeamMetric::definition).join(" ");
         Some(TeamTable::new("Teams".to_owned(), about, "team", &names, &columns))
     }
 

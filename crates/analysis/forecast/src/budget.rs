@@ -105,8 +105,7 @@ impl Budget {
         let tasks = live.pending_array_tasks() as u64;
         let size = (pending * live.fleet.nodes().len().max(1) as u64).max(tasks * NODES_PER_TASK);
         let scale = (LARGE / size).clamp(1, MAX_SCALE) * u64::from(effort);
-        let mut throttle = Throttle::default();
-        throttle.cycle_limit = Some(CYCLE * scale);
+        let throttle = Throttle { cycle_limit: Some(CYCLE * scale), ..Throttle::default() };
         Budget {
             from: live.initial.at,
             effort: effort.into(),

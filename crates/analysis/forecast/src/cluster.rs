@@ -227,6 +227,7 @@ impl LiveCluster {
             evidence,
             pods,
         ) = serde_json::from_str(text).map_err(ForecastError::of)?;
+        // Naming the type here lets the compiler infer that of the whole tuple.
         let fleet = Arc::new(FleetSpec::build(&fleet_spec).map_err(ForecastError::of)?);
         let clock = LocalClock::new(unix_start, utc_offset);
         Ok(LiveCluster {

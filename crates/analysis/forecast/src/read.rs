@@ -17,7 +17,7 @@ use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload
 
 use super::backtest::JobLog;
 use super::evidence::Evidence;
-use super::runtimes::{LimitUse, is_telling};
+use super::runtimes::{LimitUse, needs_row};
 use super::slurm::{Accounting, SlurmFiles, outages};
 use super::words::counted;
 use super::{ForecastError, LiveCluster, Reported, kubernetes, order, unseen_limits};
@@ -282,7 +282,7 @@ impl History {
         self.notes.extend(report.notes.iter().map(|note| format!("{name}: {note}")));
         let mut left_out = 0;
         for (place, job) in workload.jobs.iter().enumerate() {
-            if is_telling(&job.spec, workload.recorded(place)) {
+            if needs_row(&job.spec, workload.recorded(place)) {
                 self.ended.push((Arc::clone(&job.spec), Oracle::new().runtime(&job.truth)));
             } else {
                 left_out += 1;

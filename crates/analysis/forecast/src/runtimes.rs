@@ -116,7 +116,7 @@ impl LimitUse {
 
 /// Whether a finished job counts in the statistics of runtime over time limit: it had a limit, and wasn't preempted or ended
 /// by a node failure.
-pub(super) fn is_telling(spec: &JobSpec, recorded: Recorded) -> bool {
+pub(super) fn needs_row(spec: &JobSpec, recorded: Recorded) -> bool {
     let was_cut_short = matches!(recorded.status, Status::Preempted | Status::NodeFailed);
     !recorded.limit_assumed && spec.limit < UNLIMITED && !was_cut_short
 }

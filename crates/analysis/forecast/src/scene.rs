@@ -57,11 +57,12 @@ impl LiveCluster {
             let is_unexplained = unknowns.iter().any(Unknown::rules_out_a_start_time);
             if self.pods.is_some() || is_unexplained || matches!(queued.reason, None | Some(Reason::Held)) {
                 let (reason, evidence) = pending_reason(self, &queued, &unknowns);
-                let mut assessment = Assessment::default();
-                assessment.reason = reason.into();
-                assessment.evidence = evidence.into();
-                assessment.start = start.filter(|_| !is_unexplained);
-                assessment.is_held = held.contains(&job);
+                let assessment = Assessment {
+                    reason: reason.into(),
+                    evidence: evidence.into(),
+                    start: start.filter(|_| !is_unexplained),
+                    is_held: held.contains(&job),
+                };
                 assessments.insert(job, assessment);
             }
         }

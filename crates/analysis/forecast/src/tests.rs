@@ -38,8 +38,7 @@ fn cluster(waiting: &[String], used: Option<u32>) -> Arc<LiveCluster> {
     });
     let mut files = vec![("slurm.conf", CONF.as_bytes()), ("queue.txt", queue.as_bytes())];
     files.extend(history.as_ref().map(|text| ("sacct.txt", text.as_bytes())));
-    let mut options = SnapshotOptions::default();
-    options.utc_offset = Some(3_600);
+    let options = SnapshotOptions { utc_offset: Some(3_600), ..SnapshotOptions::default() };
     Arc::new(LiveCluster::read_with(&files, SiteFiles::default(), options).unwrap())
 }
 

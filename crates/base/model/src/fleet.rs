@@ -30,7 +30,7 @@ pub struct FleetSpec {
     /// The number of racks under each spine switch. 0 puts all racks under one switch.
     #[serde(default)]
     pub racks_per_switch: u32,
-    /// All racks, where they do not follow from the classes.
+    /// An explicit list of all racks. By default, the classes determine them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub racks: Vec<RackSpec>,
     /// Blocks, switches and node weights for Slurm's topology plugins; see models/slurm.md.
@@ -74,7 +74,7 @@ pub struct NodeClass {
     pub allocatable_millicpu: Option<u64>,
 }
 
-/// Earlier exports list a class's resources and its exact CPU among its features.
+/// Exports up to 0.7.0 list a class's `resources` and `allocatable_millicpu` among its features.
 fn read_classes<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Vec<NodeClass>, D::Error> {
     let mut classes = Vec::<NodeClass>::deserialize(deserializer)?;
     for NodeClass { features, resources, allocatable_millicpu, .. } in &mut classes {

@@ -1,10 +1,11 @@
-//! The options of a job that few jobs have, such as Slurm's `--segment`.
+//! Less common job options, such as Slurm's `--segment`.
 //!
 //! # Adding a job option
 //!
 //! Add a field to [`JobOptions`], and the compiler asks for its key in `crates/base/model/src/constraints/stored.rs`. Read it
 //! from traces in `crates/readers/workload/src/` or `crates/readers/site/src/snapshot/options.rs`, and apply it in
-//! `crates/scheduling/scheduler/src/cluster/options.rs`.
+//! `crates/scheduling/scheduler/src/cluster/options.rs`. To let scenarios list it too, add it to
+//! `crates/simulation/sim/src/scenario/job.rs`. Describe it in `docs/reference/sites.md`.
 
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
@@ -38,8 +39,7 @@ pub struct JobOptions {
     pub more_partitions: Vec<Arc<str>>,
     /// How much the job counts toward a limit on Slurm's `billing` resource. The default is its number of CPUs.
     pub billing: Option<u32>,
-    /// Whether its tasks only stand for its GPUs. Fitting the job to a cluster replaces them with the fewest nodes that hold
-    /// them.
+    /// Whether only its total GPU count matters. It then gets the fewest nodes that hold those GPUs.
     pub fewest_nodes: bool,
 }
 

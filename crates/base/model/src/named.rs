@@ -76,7 +76,9 @@ impl NamedResources {
             let (name, count) = feature.strip_prefix("gres/")?.rsplit_once('=')?;
             Some((name, count.parse().ok()?))
         };
-        entry().map(|(name, count)| self.add(name, count)).is_some()
+        let Some((name, count)) = entry() else { return false };
+        self.add(name, count);
+        true
     }
 
     /// Removes the resources whose name `keep` rejects.

@@ -95,8 +95,10 @@ fn overlapping_recorded_faults_are_one_outage_unless_repairs_are_instant() {
             FailureCause::Nic,
         )
     };
-    let mut reliability = Reliability::default();
-    reliability.fault_trace = vec![fault(1, 20, 50), fault(1, 10, 30), fault(9, 5, 6), fault(1, 50, 60)];
+    let mut reliability = Reliability {
+        fault_trace: vec![fault(1, 20, 50), fault(1, 10, 30), fault(9, 5, 6), fault(1, 50, 60)],
+        ..Reliability::default()
+    };
     assert_eq!(failures(&reliability, 0, 4, 1), [fault(1, 10, 50), fault(1, 50, 60)]);
     reliability.repair = Repair::Fixed(SimDuration::ZERO);
     assert_eq!(failures(&reliability, 0, 4, 1), [fault(1, 10, 10), fault(1, 20, 20), fault(1, 50, 50)]);

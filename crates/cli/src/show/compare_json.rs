@@ -48,8 +48,7 @@ pub(crate) struct Page<'a> {
     sign_test_rule: &'a str,
     /// The compared metrics.
     figures: Vec<Quantity<'a>>,
-    /// Like `figures`, whose length scripts may rely on: fragmentation, and utilization if `figures` has effective
-    /// utilization.
+    /// Like `figures`, for other metrics that apply, such as fragmentation and effective utilization.
     additional_figures: Vec<Quantity<'a>>,
     /// Like `figures`: the mean completion time, and its 95th and 99th percentiles.
     completion_figures: Vec<Quantity<'a>>,
@@ -90,7 +89,7 @@ struct Quantity<'a> {
     /// `mean_wait_s`, `p95_wait_s`, `mean_bounded_slowdown`, `utilisation` and `gpu_utilisation`; for pods and queues also
     /// `stranded_gang_gpu_h` and `lost_gpu_h`; then those of `--metrics`.
     key: &'a str,
-    /// Its ID, or null for those of `--metrics` and for a key whose meaning differs between the policies.
+    /// Its ID, or null for those of `--metrics`.
     #[schemars(with = "serde_json::Value")]
     metric_id: Option<Metric>,
     /// Its unit.

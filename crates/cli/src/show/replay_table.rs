@@ -47,7 +47,7 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
         rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
     }
     for metric in Metric::shown_in(Place::ReplayTable) {
-        let value = metric.of(&results.trial).filter(|_| metric.is_telling(&results.trial));
+        let value = metric.of(&results.trial).filter(|_| metric.needs_row(&results.trial));
         rows.extend(value.map(|value| (metric.label(), metric_cell(metric, value))));
     }
     if summary.preemptions > 0 {

@@ -46,8 +46,10 @@ pub fn scenario() -> Scenario {
 
 /// A cluster from a snapshot taken at `at` seconds, a minute later.
 pub fn snapshot_world(at: u64) -> World {
-    let mut initial = switchyard_model::InitialState::default();
-    initial.at = SimTime::from_secs(at);
+    let initial = switchyard_model::InitialState {
+        at: SimTime::from_secs(at),
+        ..switchyard_model::InitialState::default()
+    };
     let environment = Environment { initial: Some(Arc::new(initial)), ..Environment::default() };
     let fleet = FleetSpec::uniform("test", 2, Resources { cpus: 8, gpus: 8, memory_mib: 0 });
     let scenario = Scenario { environment, ..scenario() };

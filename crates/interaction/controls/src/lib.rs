@@ -1,4 +1,4 @@
-//! What a visitor can ask of the page, and where that leads: intents, keys, scenes and the visitor's location.
+//! The page's controls: intents, keys, scenes and the visitor's location.
 //!
 //! A request is an [`Intent`](intent::Intent), which the page converts into a [`PageCommand`](page_command::PageCommand). That
 //! changes the visitor's [`Location`](location::Location), the playback, or, through [`resolve`](mod@resolve), the world.

@@ -95,11 +95,11 @@ fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -
         WorkloadSource::Generate { jobs, .. } => (*jobs as usize, 0),
         _ => (listed.len(), listed.iter().map(|job| job.nodes).max().unwrap_or(0)),
     };
-    let Environment { site, initial, .. } = scenario.environment.clone();
+    let Environment { site, initial, .. } = &scenario.environment;
     let entries = site.partitions.len() + site.qos.len() + site.associations.len() + site.reservations.len();
     require(entries <= 200, "a site with more than 200 entries")?;
     require(
-        initial.is_none_or(|initial| initial.at <= LAST_MOMENT),
+        initial.as_ref().is_none_or(|initial| initial.at <= LAST_MOMENT),
         "an initial state more than ten years into the run",
     )?;
     require(jobs <= 5_000, "a scenario with more than 5,000 jobs")?;

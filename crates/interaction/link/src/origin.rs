@@ -417,7 +417,7 @@ impl Origin {
         let plain = origin.build_source(files).ok()?.scenario;
         origin.seed = (own.seed != plain.seed).then_some(own.seed);
         origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
-        origin.price = (own.price != plain.price).then(|| own.price);
+        origin.price = (own.price != plain.price).then_some(own.price);
         origin.lease_secs = (own.timing != plain.timing).then_some(own.timing.lease_micros / 1_000_000);
         if let (Some(_), Some(Command::SetLimits(model))) =
             (source.from, own.interventions.first().map(|act| &act.command))

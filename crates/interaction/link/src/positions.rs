@@ -68,10 +68,10 @@ fn run_names(source: &RunSource) -> FileNames {
         names.add("job", &mut live.job_names());
         return names;
     }
-    let environment = prepared.and_then(|prepared| prepared.environment.clone());
-    let site = environment.unwrap_or_else(|| scenario.environment.clone()).site;
+    let site =
+        &prepared.and_then(|prepared| prepared.environment.as_ref()).unwrap_or(&scenario.environment).site;
     let fleet = prepared.map(|prepared| &prepared.fleet).or(scenario.fleet.as_ref());
-    FileNames::of(prepared.map_or(&[], |prepared| &prepared.jobs), &site, fleet, queues)
+    FileNames::of(prepared.map_or(&[], |prepared| &prepared.jobs), site, fleet, queues)
 }
 
 impl Positions {

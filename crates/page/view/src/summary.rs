@@ -185,8 +185,10 @@ mod tests {
 
     #[test]
     fn a_run_from_a_snapshot_counts_from_there_and_reports_remaining_jobs() {
-        let mut initial = switchyard_model::InitialState::default();
-        initial.at = SimTime::from_secs(9_000);
+        let initial = switchyard_model::InitialState {
+            at: SimTime::from_secs(9_000),
+            ..switchyard_model::InitialState::default()
+        };
         let environment = Environment { initial: Some(initial.into()), ..Environment::default() };
         let (fleet, jobs) =
             (world(1, vec![], 0).fleet().clone(), vec![job(1, "a", 10, 9, 1), job(2, "a", 40, 10, 2)]);

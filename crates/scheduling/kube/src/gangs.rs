@@ -178,12 +178,7 @@ impl Gangs {
     }
 
     fn create_again(&mut self, job: JobId, gang: Gang, now: SimTime) {
-        self.add(
-            job,
-            gang.pods.into_iter().map(|(spec, _)| (spec.into(), None)).collect(),
-            gang.patience,
-            now,
-        );
+        self.add(job, gang.pods.into_iter().map(|(spec, _)| (spec, None)).collect(), gang.patience, now);
         self.gangs.get_mut(&job).into_iter().for_each(|new| new.restarts = gang.restarts);
     }
 

@@ -11,8 +11,9 @@ const VOLUME_MARKER: &str = "volume nodeAffinity";
 /// Extended resources were labels of the form `gres/NAME: COUNT`.
 fn lift_extended(labels: &mut Labels, extended: &mut NamedResources) {
     labels.0.retain(|(key, value)| {
-        let stored = key.strip_prefix("gres/").zip(value.parse().ok());
-        stored.map(|(name, count)| extended.add(name, count)).is_none()
+        let Some((name, count)) = key.strip_prefix("gres/").zip(value.parse().ok()) else { return true };
+        extended.add(name, count);
+        false
     });
 }
 

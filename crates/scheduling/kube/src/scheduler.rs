@@ -108,7 +108,7 @@ impl KubeScheduler {
         Some(&self.cluster.node(place)?.node)
     }
 
-    /// The decoded form of a pod that has been added and not removed.
+    /// A pod that has been added and not removed.
     pub(crate) fn pod(&self, id: PodId) -> &Arc<PodSpec> {
         &self.pods[id.index()].spec
     }
@@ -156,7 +156,7 @@ impl KubeScheduler {
 
     /// Creates a pod with a scheduling gate. It isn't tried until you call [`ungate`](Self::ungate).
     pub fn add_gated_pod(&mut self, spec: Arc<PodSpec>) -> PodId {
-        PodId(self.pods.insert(Pod { spec: spec.into(), stage: Stage::Gated, failed: None }) as u32)
+        PodId(self.pods.insert(Pod { spec, stage: Stage::Gated, failed: None }) as u32)
     }
 
     /// Removes a pod's scheduling gate. The pod enters the queue behind the others of the same priority.

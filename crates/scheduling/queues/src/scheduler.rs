@@ -78,7 +78,7 @@ impl QueueScheduler {
         let mut changed = QueueScheduler::new(self.kind, queues, nodes, now)?;
         changed.explains = self.explains;
         for (index, state) in (0..).zip(&self.cluster.nodes) {
-            changed.set_other_pods(index, state.other_pods.iter().cloned().map(Arc::from).collect(), now);
+            changed.set_other_pods(index, state.other_pods.clone(), now);
         }
         for job in self.jobs() {
             changed.add_job(job.clone(), now)?;

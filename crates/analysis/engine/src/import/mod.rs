@@ -247,6 +247,7 @@ impl Import {
         if let Some(entry) = self.entries.iter_mut().find(|entry| entry.kind.is_none()) {
             match answer {
                 Ok(Answer::Examined(checksums, kind)) => {
+                    let kind = *kind;
                     entry.file.has_waits = matches!(&kind, Kind::Trace(trace) if trace.has_waits);
                     (entry.file.checksums, entry.kind) = (checksums, Some(kind));
                 }

@@ -75,7 +75,7 @@ pub enum Output<'a> {
 
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Reply {
-    Examined(Checksums, Kind),
+    Examined(Checksums, Box<Kind>),
     Sites(Box<Sites>),
     Queues(QueueFiles),
     Described(FleetOffer),
@@ -88,7 +88,7 @@ pub enum Reply {
 /// A reply together with its chunks.
 #[derive(Debug)]
 pub enum Answer {
-    Examined(Checksums, Kind),
+    Examined(Checksums, Box<Kind>),
     Sites(Box<Sites>),
     Queues(QueueFiles),
     Described(FleetOffer),
@@ -122,7 +122,7 @@ impl Reader {
                 let file = InputFile { checksums: checksums(&file.bytes), ..file.clone() };
                 let kind =
                     self.examine(&file, out).unwrap_or_else(|error| Kind::Refused(refusal::message(&error)));
-                Reply::Examined(file.checksums, kind)
+                Reply::Examined(file.checksums, Box::new(kind))
             }
             Request::Sites(files) => Reply::Sites(Box::new(Sites::read(files))),
             Request::Queues(files) => Reply::Queues(QueueFiles::read(files.clone())?),

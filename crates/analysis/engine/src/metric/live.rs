@@ -23,7 +23,7 @@ pub(crate) fn times_pending(world: &World) -> Vec<SimDuration> {
         *since = end;
     };
     for attempt in world.attempts().iter() {
-        if let Some(job) = jobs.get(&attempt.job) {
+        if let Some(job) = jobs.get(attempt.job) {
             add(job, attempt.from, attempt.until.unwrap_or(world.now()));
         }
     }

@@ -126,8 +126,8 @@ impl Metric {
         }
     }
 
-    /// Whether a table needs its row. Effective utilization only says something new if work was interrupted.
-    pub fn is_telling(self, trial: &Trial) -> bool {
+    /// Whether a table shows this metric. Effective utilization equals utilization unless work was interrupted.
+    pub fn needs_row(self, trial: &Trial) -> bool {
         match self {
             Metric::EffectiveCpuUtilization | Metric::EffectiveGpuUtilization => trial.has_interruptions,
             _ => true,

@@ -158,6 +158,7 @@ metrics! {
     Starvation: "starvation", "starvation", Ratio, Lower, [Comparison 17],
         "The mean wait of jobs that need at least as many GPUs as the largest node has, divided by that of single-GPU jobs. It is missing if those wait less than 30 s.",
         |trial| trial.packing?.starvation;
+    // Neither direction is better, so comparisons ignore `Lower`.
     SizeWaitCorrelation: "size_wait_rho", "correlation of size with wait", Ratio, Lower, [Comparison 18],
         "Spearman's rank correlation between a job's GPUs and its wait. Neither direction is better in itself.",
         |trial| trial.packing?.size_wait_rho;

@@ -170,13 +170,14 @@ fn unused_in(scenario: &Scenario, spec: &RunSpec, world: &World) -> Vec<Unused> 
 
 /// The hardware, failures, queues and services that a replay of the scenario needs.
 pub fn conditions_of(scenario: &Scenario) -> Conditions {
-    let mut conditions = Conditions::default();
-    conditions.hardware = scenario.hardware.clone();
-    conditions.profiles = scenario.profiles.clone();
-    conditions.aborts_on_nic_failure = !scenario.nic_failover;
-    conditions.reliability = scenario.reliability.clone().unwrap_or_default();
-    conditions.queues = scenario.queues.clone().unwrap_or_default();
-    conditions.services = scenario.services.clone();
-    conditions.seed = scenario.seed;
-    conditions
+    Conditions {
+        hardware: scenario.hardware.clone(),
+        profiles: scenario.profiles.clone(),
+        aborts_on_nic_failure: !scenario.nic_failover,
+        reliability: scenario.reliability.clone().unwrap_or_default(),
+        queues: scenario.queues.clone().unwrap_or_default(),
+        services: scenario.services.clone(),
+        seed: scenario.seed,
+        ..Conditions::default()
+    }
 }

@@ -77,8 +77,8 @@ fn longest_run(world: &World) -> SimDuration {
     let given = world.interventions().iter().chain(world.planned()).filter_map(|one| match &one.command {
         Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }) => Some(*limit),
         Command::SubmitJob(job) => Some(job.limit),
-        // Every time limit model lets jobs run to completion. The digests of stored runs rely on the same bound
-        // after a change of the arrival rate.
+        // Every time limit model lets jobs run to completion. Keep this bound when the arrival rate changes, because
+        // stored digests depend on it.
         Command::SetLimits(_) | Command::SetArrivalRate(_) => {
             world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max()
         }

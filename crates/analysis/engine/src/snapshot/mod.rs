@@ -48,9 +48,11 @@ pub fn read_files(
     session: &Session,
 ) -> Result<LiveCluster, Error> {
     let given = given_conf(slurm, paths, &mut files, session)?;
-    let mut options = SnapshotOptions::default();
-    options.written = session.written_at(paths.first().map(PathBuf::as_path));
-    options.utc_offset = utc_offset;
+    let options = SnapshotOptions {
+        written: session.written_at(paths.first().map(PathBuf::as_path)),
+        utc_offset,
+        ..SnapshotOptions::default()
+    };
     let files: Vec<(&str, &[u8])> = files.iter().map(|(name, bytes)| (name.as_str(), &bytes[..])).collect();
     Ok(LiveCluster::read_with(&files, given, options)?)
 }

@@ -235,9 +235,9 @@ fn lost_to_preemption(bars: &[Bar], runs: [&[Measures]; 2]) -> Option<String> {
     let metric = if has_gpus { Metric::EffectiveGpuUtilization } else { Metric::EffectiveCpuUtilization };
     let [before, after] = runs.map(|runs| metric.text(mean_of(metric, runs)));
     // With failures or checkpoints, wasted GPU-hours are the better measure, because they account for saved work.
-    let is_telling = runs.into_iter().flatten().all(|run| !run.has_reliability && !run.takes_turns)
+    let needs_row = runs.into_iter().flatten().all(|run| !run.has_reliability && !run.takes_turns)
         && utilization.texts() != [before.clone(), after.clone()];
-    is_telling.then(|| format!("Utilization includes preempted work. Without it, the {} is {before} before the change and {after} after.", metric.name()))
+    needs_row.then(|| format!("Utilization includes preempted work. Without it, the {} is {before} before the change and {after} after.", metric.name()))
 }
 
 fn notes_on_runs(labels: &[String; 2], runs: [&[Measures]; 2]) -> Vec<String> {

@@ -71,8 +71,7 @@ fn a_hot_spare_replaces_the_failed_node_at_once() {
 
 #[test]
 fn a_stopped_replay_counts_running_pods_and_lists_only_jobs_that_were_pending() {
-    let mut conditions = Conditions::default();
-    conditions.until = Some(SimTime::from_secs(500));
+    let conditions = Conditions { until: Some(SimTime::from_secs(500)), ..Conditions::default() };
     let jobs = [job(1, 0, 1, 1_000, 1_000), job(2, 10, 1, 60, 60), job(3, 900, 1, 60, 60)];
     let replayed = run("first-fit-fifo", &FleetSpec::uniform("one", 1, NODE), &jobs, &conditions);
     assert_eq!((replayed.stopped, replayed.ledger.running), (Some(Stopped::Until), replayed.ledger.capacity));

@@ -11,7 +11,7 @@ use switchyard_workload::{Report, Workload, fit_terms};
 use super::calibration::WINDOW;
 use super::past::LOOKBACK;
 use crate::LiveCluster;
-use crate::runtimes::is_telling;
+use crate::runtimes::needs_row;
 
 /// One job of a [`JobLog`]. Its ID and times replace those in `spec`, which may be on another clock.
 #[derive(Debug)]
@@ -27,7 +27,7 @@ pub(super) struct LoggedJob {
     pub(super) is_limit_assumed: bool,
     /// Whether the job counts in the statistics of runtime over time limit: it had a limit, and wasn't preempted or ended by a
     /// node failure.
-    pub(super) is_telling: bool,
+    pub(super) needs_row: bool,
 }
 
 impl LoggedJob {
@@ -40,7 +40,7 @@ impl LoggedJob {
                 start,
                 end: start + Oracle::new().runtime(&job.truth),
                 is_limit_assumed: recorded.limit_assumed,
-                is_telling: is_telling(&job.spec, recorded),
+                needs_row: needs_row(&job.spec, recorded),
                 ..LoggedJob::pending(&job.spec)
             })
         })
@@ -55,7 +55,7 @@ impl LoggedJob {
             start: SimTime::MAX,
             end: SimTime::MAX,
             is_limit_assumed: false,
-            is_telling: false,
+            needs_row: false,
         }
     }
 

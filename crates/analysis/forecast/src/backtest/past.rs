@@ -41,7 +41,7 @@ pub(super) fn rebuild(log: &JobLog, at: SimTime) -> Past<'_> {
     let (mut ended, mut present) = (Vec::new(), Vec::new());
     for job in log.submitted_by(at) {
         if job.end <= at {
-            let counts = job.is_telling && job.end + LOOKBACK > at;
+            let counts = job.needs_row && job.end + LOOKBACK > at;
             ended.extend(counts.then(|| (Arc::clone(&job.spec), job.end.since(job.start))));
         } else if job.start <= at || job.begin <= at {
             // Jobs with a later `Eligible` time are left out, because the end of their hold or dependency wasn't known yet.

@@ -32,8 +32,7 @@ pub(crate) fn allowed(live: &LiveCluster, spec: &JobSpec) -> Vec<u64> {
 
 /// The seconds that a limit allows the job, if it is over one even on an empty cluster.
 fn exceeded_limit(live: &LiveCluster, spec: &JobSpec) -> Option<u64> {
-    let mut empty = InitialState::default();
-    empty.at = live.initial.at;
+    let empty = InitialState { at: live.initial.at, ..InitialState::default() };
     let job = Job { spec: Arc::new(spec.clone()), truth: Truth::new(spec.limit) };
     let secs = |time: SimDuration| time.as_micros() / 1_000_000;
     match live.resume(&[job], &live.policy.backfill_off(), &empty).ok()?.explain().waiting.pop()?.reason {

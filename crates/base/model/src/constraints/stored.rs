@@ -1,10 +1,7 @@
 //! How [`JobConstraints`] are stored: as flat keys in JSON, and as 13 fixed fields in the Raft log.
 //!
-//! Students' submissions hold digests of the log, so its bytes can't change. Options and named resources have no field
-//! there. They are among the features, as `option/KEY=VALUE` and `gres/NAME=COUNT`, which JSON may use too.
-//!
-//! For the same reason, these keep their binary form: the optional sections of a snapshot in
-//! `crates/simulation/sim/src/cluster_state/encoding.rs`, Kueue's `Admission`, the scheduler's `SUSPENSION`, and `GpuFaults`.
+//! Students' submissions contain digests of the log, so its bytes can't change. The log has no fields for options or named
+//! resources, so it stores them as features: `option/KEY=VALUE` and `gres/NAME=COUNT`. The JSON reader accepts those too.
 
 use std::sync::Arc;
 
@@ -274,9 +271,12 @@ impl<'de> Deserialize<'de> for JobConstraints {
             LogTerms::deserialize(deserializer)?
         };
         let JobConstraints { features, resources, options, .. } = &mut terms;
-        features.retain(|feature| {
-            let option = option_in(feature).map(|(key, value)| set_option(options, key, value));
-            option.is_none() && !resources.add_feature(feature)
+        features.retain(|feature| match option_in(feature) {
+            Some((key, value)) => {
+                set_option(options, key, value);
+                false
+            }
+            None => !resources.add_feature(feature),
         });
         Ok(terms)
     }

@@ -299,6 +299,13 @@ pub enum CutDirection {
     Out,
 }
 
+impl Intent {
+    /// Sets one of a scene's link keys, or a cell of the job table.
+    pub fn edit_setting(key: &str, value: &str) -> Intent {
+        Intent::EditSetting { key: key.into(), value: value.into() }
+    }
+}
+
 impl From<Move> for Intent {
     fn from(step: Move) -> Intent {
         Intent::Raft(RaftIntent::Do(step.to_string()))
@@ -326,12 +333,5 @@ mod tests {
         assert_eq!(written(&Intent::SetPolicy("fcfs".into())), r#"{"set_policy":"fcfs"}"#);
         let read: Intent = serde_json::from_str(r#"{"open_tab":"raft"}"#).unwrap();
         assert_eq!(read, Intent::OpenTab(Tab::Raft));
-    }
-}
-
-impl Intent {
-    /// Sets one of a scene's link keys, or a cell of the job table.
-    pub fn edit_setting(key: &str, value: &str) -> Intent {
-        Intent::EditSetting { key: key.into(), value: value.into() }
     }
 }

@@ -40,9 +40,7 @@ pub fn admit(
         _ if is_covered && points_at_cluster(&command) => return Ok(Vec::new()),
         // A scene that covers the cluster clears its own selection.
         Go(Navigate::Dismiss) if is_covered && !at.is_obscured() => Go(Navigate::Select(None)),
-        Go(Navigate::Escape { .. }) if facts.has_scene_selection && !at.is_obscured() => {
-            Go(Navigate::Select(None))
-        }
+        Go(Navigate::Escape) if facts.has_scene_selection && !at.is_obscured() => Go(Navigate::Select(None)),
 
         Feature(FeatureCommand::Present(_)) if at.presentation().is_none() => return Ok(Vec::new()),
         Run(RunCommand::Undo) if facts.can_undo_restart => Run(RunCommand::UndoRestart),

@@ -31,8 +31,7 @@ const FIRST_REPLICA: JobId = JobId(4);
 
 /// Four nodes at $2.50, on which training takes the three that the service leaves. Evictions take 10 minutes.
 fn shared(policy: &str, service: &str, secs: u64) -> (Scenario, World) {
-    let mut queues = Queues::default();
-    queues.grace_secs = Some(600);
+    let queues = Queues { grace_secs: Some(600), ..Queues::default() };
     let scenario = Scenario {
         services: vec![service.parse().unwrap()],
         price: "2.50".parse().ok(),

@@ -123,11 +123,10 @@ mod tests {
         };
         let mut policy = Policy::named("slurm").unwrap();
         policy.preempt = Some(Preempt::default());
-        let mut site = Site::default();
-        site.quotas = Some(Quotas::default());
+        let mut site = Site { quotas: Some(Quotas::default()), ..Site::default() };
 
         give_rights(&mut site, &[job("low", 0), job("high", 900)], &policy);
         assert_eq!(site.find_qos("high").map(|qos| qos.preempt.clone()), Some(vec!["low".into()]));
-        assert_eq!(site.quotas.clone(), Some(Quotas::default()));
+        assert_eq!(site.quotas, Some(Quotas::default()));
     }
 }

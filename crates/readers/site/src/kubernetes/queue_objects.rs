@@ -228,8 +228,10 @@ impl QueueObjects {
             (Some("KubeSchedulerConfiguration"), _) => kind == Kind::Kueue,
             (_, scheduler) => scheduler.is_none(),
         };
-        let mut queues = Queues::default();
-        queues.objects = own.chain(self.objects.iter().filter(is_shared)).cloned().collect();
+        let mut queues = Queues {
+            objects: own.chain(self.objects.iter().filter(is_shared)).cloned().collect(),
+            ..Queues::default()
+        };
         if kind == Kind::Kai && !self.kai_flags.is_empty() {
             for configuration in queues.objects.iter_mut().filter(|object| object["kind"] == CONFIGURATION) {
                 configuration["args"] = json!(self.kai_flags);

@@ -309,9 +309,7 @@ mod tests {
         let with_quotas = |qos: &str| {
             let mut quotas = Quotas::default();
             quotas.over_partition.insert(qos.into());
-            let mut site = Site::default();
-            site.quotas = Some(quotas);
-            site
+            Site { quotas: Some(quotas), ..Site::default() }
         };
         let (seen, configured) = (with_quotas("new"), with_quotas("old"));
         assert_eq!(laid_over(&seen, &[], &configured), seen);

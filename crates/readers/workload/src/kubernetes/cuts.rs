@@ -31,7 +31,7 @@ impl PodTrace {
             (0..).zip(&self.nodes).any(|(place, node)| {
                 node.allocatable.covers(&pod.requests)
                     && pod.accepts(place, node)
-                    && node.extended.covers(&extended)
+                    && node.extended.covers(extended)
             })
         };
         self.jobs.retain(|job| {

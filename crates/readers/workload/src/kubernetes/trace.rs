@@ -105,7 +105,7 @@ impl PodTrace {
             check_count(&workload.name, pods)?;
             let mut specs = Vec::new();
             for equal in sizes.chunk_by(|a, b| a == b) {
-                let mut spec = PodSpec { priority: job.spec.qos.0.into(), ..job_pod(equal[0], &named) };
+                let mut spec = PodSpec { priority: job.spec.qos.0.into(), ..job_pod(equal[0], named) };
                 if !terms.gpu_models.is_empty() && equal[0].gpus > 0 {
                     spec.only_nodes = Some(Arc::clone(of_models));
                     if let [model] = &terms.gpu_models[..]

@@ -399,7 +399,7 @@ fn named_resources_reach_pods_and_nodes() {
     let (job, ib) = (&trace.jobs[0], |count| [("rdma/ib", count)].into_iter().collect());
     assert_eq!((job.pods[0].requests.cpu_milli, job.pods[0].extended.clone()), (250, ib(1)));
     assert_eq!(trace.nodes[0].extended, ib(2));
-    assert_eq!(job.job.spec.terms.resources.clone(), workload.jobs[0].spec.terms.resources.clone());
+    assert_eq!(job.job.spec.terms.resources, workload.jobs[0].spec.terms.resources);
 }
 
 #[test]
@@ -410,7 +410,7 @@ fn only_resources_that_the_cluster_lacks_are_removed() {
     let mut report = switchyard_workload::Report::default();
     switchyard_workload::fit_terms(&mut workload, &fleet, &switchyard_model::Site::default(), &mut report);
     let terms = &workload.jobs[0].spec.terms;
-    assert_eq!(terms.resources.clone(), [("millicpu", 250), ("rdma/ib", 1)].into_iter().collect());
+    assert_eq!(terms.resources, [("millicpu", 250), ("rdma/ib", 1)].into_iter().collect());
     assert_eq!(terms.gpu_models, ["t4".into()]);
     assert_eq!(
         report.changes().collect::<Vec<_>>(),

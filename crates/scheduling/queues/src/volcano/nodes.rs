@@ -80,7 +80,7 @@ fn has_same_filters(one: &Arc<PodSpec>, other: &Arc<PodSpec>) -> bool {
 
 /// Whether two pods fit in exactly the same places.
 pub(super) fn are_alike(one: &Arc<PodSpec>, other: &Arc<PodSpec>) -> bool {
-    Arc::ptr_eq(&one, other) || (one.requests == other.requests && has_same_filters(one, other))
+    Arc::ptr_eq(one, other) || (one.requests == other.requests && has_same_filters(one, other))
 }
 
 /// The node that was chosen for a pod.

@@ -83,7 +83,6 @@ enum Place {
 pub struct Cluster {
     fleet: Arc<Fleet>,
     site: Arc<Site>,
-    /// The QOS and quotas of the site, decoded once.
     queues: Arc<Queues>,
     /// The seed for the random choices of Kueue, Volcano and KAI.
     seed: u64,

@@ -17,7 +17,7 @@ pub(crate) type ByResource = BTreeMap<String, f64>;
 pub struct PriorityOptions {
     /// `TRESBillingWeights` by partition name. The empty name holds the default for partitions without their own weights.
     pub(crate) billing: BTreeMap<String, ByResource>,
-    /// The items of `PriorityWeightTRES` that [`TresWeights`](super::TresWeights) can't hold.
+    /// The other items of `PriorityWeightTRES`, such as licenses.
     pub(crate) tres: ByResource,
     pub(crate) flags: Vec<Flag>,
     /// The months between usage resets, counted from January, or 0 for no resets.

@@ -4,8 +4,7 @@ use switchyard_model::{PreemptMode, SimDuration};
 
 use super::{SettingError, SettingNote, items, preempt};
 use crate::{
-    Discipline, Multifactor, Order, PlacementRule, PlanOn, Policy, Preempt, PreemptSetting, PriorityOptions,
-    SlurmParams,
+    Discipline, Multifactor, Order, PlacementRule, PlanOn, Policy, Preempt, PreemptSetting, SlurmParams,
 };
 
 /// Builds a policy from the settings of a `slurm.conf`, which can be given in any order.
@@ -16,7 +15,6 @@ use crate::{
 #[derive(Clone, Debug)]
 pub struct SlurmSettings {
     priority: Multifactor,
-    priority_options: PriorityOptions,
     /// `PriorityUsageResetPeriod`, if it is given.
     reset: Option<String>,
     /// Whether `PriorityType` is `priority/basic`.
@@ -35,7 +33,6 @@ impl Default for SlurmSettings {
     fn default() -> Self {
         SlurmSettings {
             priority: Multifactor::slurm(),
-            priority_options: PriorityOptions::default(),
             reset: None,
             basic: false,
             params: SlurmParams::default(),
@@ -77,11 +74,11 @@ impl SlurmSettings {
             "preemptmode" => return self.set_mode(value),
             "priorityusageresetperiod" => {
                 self.reset = Some(lower);
-                return self.priority_options.set(&mut self.priority, key, value);
+                return self.priority.set_parameter(key, value);
             }
             "preemptexempttime" if lower == "none" => {}
             _ if preempt::is_ours(key) => return preempt::set(&mut self.rules, key, value),
-            _ => return self.priority_options.set(&mut self.priority, key, value),
+            _ => return self.priority.set_parameter(key, value),
         }
         Ok(Vec::new())
     }
@@ -118,20 +115,21 @@ impl SlurmSettings {
     /// # Errors
     /// When settings conflict.
     pub fn policy(self) -> Result<Policy, SettingError> {
-        let (mut priority, mut options) = (self.priority, self.priority_options);
+        let mut priority = self.priority;
         // Slurm lets usage grow forever if NONE is spelled out (`read_config.c`).
         if priority.half_life.is_zero() && self.reset.as_deref() == Some("none") {
             priority.half_life = SimDuration::MAX;
         }
         if self.basic {
-            (priority.weights, options.tres) = Default::default();
+            priority.weights = Default::default();
+            priority.options_mut().tres.clear();
         }
         let bf_interval = if self.builtin { -1 } else { self.params.bf_interval };
         let configured = Preempt::configured(&self.preempt_type, &self.mode)?;
         let rules = self.rules;
         let policy = Policy {
             name: "slurm".into(),
-            order: Order::Multifactor(Multifactor { options: options.into(), ..priority }),
+            order: Order::Multifactor(priority),
             discipline: Discipline::Slurm(SlurmParams {
                 bf_interval,
                 plan_on: PlanOn::WillRun,

@@ -10,13 +10,11 @@ mod priority_options;
 #[cfg(test)]
 mod tests;
 
-use std::sync::Arc;
-
 use thiserror::Error;
 
 use crate::{
     Discipline, Multifactor, Order, ParamProblem, PlacementRule, PlanOn, Policy, Preempt, PreemptError,
-    PreemptSettingError, PriorityError, PriorityOptions, SlurmParams,
+    PreemptSettingError, PriorityError, SlurmParams,
 };
 
 pub use conf::SlurmSettings;
@@ -131,10 +129,8 @@ impl Policy {
             let Some(mut rules) = self.order.multifactor().cloned() else {
                 return Err(self.no_part(key, "multifactor priority", "the multifactor order"));
             };
-            let mut options = PriorityOptions::clone(&rules.options);
-            let notes = options.set(&mut rules, key, value)?;
-            *self.order.built_in_mut() =
-                Order::Multifactor(Multifactor { options: Arc::new(options), ..rules });
+            let notes = rules.set_parameter(key, value)?;
+            *self.order.built_in_mut() = Order::Multifactor(rules);
             return Ok(notes);
         }
         if preempt::is_ours(key) {

@@ -1,4 +1,6 @@
-//! Parses priority parameters, including those that [`Multifactor`] has no field for.
+//! Parses Slurm's priority parameters.
+
+use std::sync::Arc;
 
 use super::{SettingError, SettingNote, items};
 use crate::order::{Amounts, ByResource, Flag};
@@ -22,14 +24,9 @@ fn billed_partition(key: &str) -> Option<&str> {
     key.eq_ignore_ascii_case(BILLING).then_some(partition)
 }
 
-impl PriorityOptions {
-    /// Sets a priority parameter. It is stored in `rules` if `Multifactor` can represent it, and otherwise in `self`.
-    pub(super) fn set(
-        &mut self,
-        rules: &mut Multifactor,
-        key: &str,
-        value: &str,
-    ) -> Result<Vec<SettingNote>, SettingError> {
+impl Multifactor {
+    /// Sets any priority parameter, including those in its [`options`](Self::options).
+    pub(super) fn set_parameter(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
         let wrong = |key, expected| SettingError::Value { key, expected, found: value.to_owned() };
         let mut notes = Vec::new();
         match key.trim().to_ascii_lowercase().as_str() {
@@ -38,60 +35,65 @@ impl PriorityOptions {
                 let weights =
                     weights.ok_or_else(|| wrong(BILLING, "a list such as CPU=1.0,Mem=0.25G,GRES/gpu=8"))?;
                 match value.trim() {
-                    "" => self.billing.remove(partition),
-                    _ => self.billing.insert(partition.to_owned(), weights),
+                    "" => self.options_mut().billing.remove(partition),
+                    _ => self.options_mut().billing.insert(partition.to_owned(), weights),
                 };
             }
             "priorityweighttres" => {
                 let (key, expected) =
                     ("PriorityWeightTRES", "a list such as CPU=1000,Mem=2000,GRES/gpu=3000");
-                self.set_tres(rules, weights(key, value, &mut notes).ok_or_else(|| wrong(key, expected))?);
+                self.set_tres_weights(weights(key, value, &mut notes).ok_or_else(|| wrong(key, expected))?);
             }
             "fairsharedampeningfactor" => {
                 let factor = value.trim().parse().ok().filter(|factor| *factor > 0);
                 let factor = factor.ok_or_else(|| wrong(DAMPENING, "a positive integer"))?;
-                self.dampening = (factor > 1).then_some(factor);
+                self.options_mut().dampening = (factor > 1).then_some(factor);
             }
             "priorityusageresetperiod" => {
                 let periods = [("MONTHLY", 1), ("QUARTERLY", 3), ("YEARLY", 12)];
                 let period = periods.iter().find(|(word, _)| word.eq_ignore_ascii_case(value.trim()));
-                (self.reset_months, rules.usage_reset) =
-                    (period.map_or(0, |(_, months)| *months), UsageReset::None);
+                self.options_mut().reset_months = period.map_or(0, |(_, months)| *months);
+                self.usage_reset = UsageReset::None;
                 if period.is_none() {
                     let expected = "NONE, NOW, DAILY, WEEKLY, MONTHLY, QUARTERLY or YEARLY";
-                    return rules.set(key, value).map_err(|_| wrong("PriorityUsageResetPeriod", expected));
+                    return self.set(key, value).map_err(|_| wrong("PriorityUsageResetPeriod", expected));
                 }
             }
             "priorityflags" => {
                 for word in value.split(',') {
                     match flags(word) {
-                        [] => notes.extend(rules.set(key, word)?),
+                        [] => notes.extend(self.set(key, word)?),
                         flags => {
-                            self.flags.retain(|flag| !flags.contains(flag));
-                            self.flags.extend(flags);
+                            self.options_mut().flags.retain(|flag| !flags.contains(flag));
+                            self.options_mut().flags.extend(flags);
                             if flags == [Flag::DepthOblivious] {
-                                rules.fair_share = FairShare::Classic;
+                                self.fair_share = FairShare::Classic;
                             }
                         }
                     }
                 }
             }
-            _ => return rules.set(key, value),
+            _ => return self.set(key, value),
         }
         Ok(notes)
     }
 
-    fn set_tres(&mut self, rules: &mut Multifactor, weights: ByResource) {
-        self.tres.extend(weights);
-        let plain = &mut rules.weights.tres;
+    pub(super) fn options_mut(&mut self) -> &mut PriorityOptions {
+        Arc::make_mut(&mut self.options)
+    }
+
+    fn set_tres_weights(&mut self, weights: ByResource) {
+        let others = &mut Arc::make_mut(&mut self.options).tres;
+        others.extend(weights);
+        let plain = &mut self.weights.tres;
         for (name, field) in
             [("cpu", &mut plain.cpus), ("mem", &mut plain.memory), ("gres/gpu", &mut plain.gpus)]
         {
-            let Some(&weight) = self.tres.get(name) else { continue };
+            let Some(&weight) = others.get(name) else { continue };
             *field = 0;
             if f64::from(weight as u32).total_cmp(&weight).is_eq() {
                 *field = weight as u32;
-                self.tres.remove(name);
+                others.remove(name);
             }
         }
     }

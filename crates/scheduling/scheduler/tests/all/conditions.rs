@@ -157,11 +157,14 @@ fn a_preempted_job_resumes_from_its_last_checkpoint() {
 }
 
 fn on_h100(faults: &[(u64, Part, Health)]) -> Conditions {
-    let mut conditions = Conditions::default();
-    conditions.hardware = Some(h100());
-    conditions.part_faults =
-        faults.iter().map(|&(time, part, health)| PartFault::new(at(time), part, health)).collect();
-    conditions
+    Conditions {
+        hardware: Some(h100()),
+        part_faults: faults
+            .iter()
+            .map(|&(time, part, health)| PartFault::new(at(time), part, health))
+            .collect(),
+        ..Conditions::default()
+    }
 }
 
 fn data_parallel(mut job: Job) -> Job {

@@ -1,4 +1,4 @@
-//! The conditions of a scenario that take more than an assignment: its hardware, failures, queues and services.
+//! Methods that set a scenario's hardware, failures, queues and services.
 
 use std::sync::Arc;
 

@@ -13,12 +13,13 @@ use crate::world::{MOST_NODES_WITH_ALL_HEARTBEATS, World};
 pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Option<Scenario> {
     let hardware = Hardware::preset(Hardware::PRESETS[chance.random_range(0..Hardware::PRESETS.len())])?;
     let busy = plain.fleet.as_ref()?.classes.iter().map(|class| class.count).sum::<u32>();
-    let mut reliability = Reliability::default();
-    reliability.spares = chance.random_range(0..3);
-    reliability.checkpoint =
-        chance.random_bool(0.7).then(|| SimDuration::from_secs(chance.random_range(2..20)));
-    reliability.checkpoint_write = SimDuration::from_millis(chance.random_range(0..1_000));
-    reliability.restart = SimDuration::from_millis(chance.random_range(0..3_000));
+    let mut reliability = Reliability {
+        spares: chance.random_range(0..3),
+        checkpoint: chance.random_bool(0.7).then(|| SimDuration::from_secs(chance.random_range(2..20))),
+        checkpoint_write: SimDuration::from_millis(chance.random_range(0..1_000)),
+        restart: SimDuration::from_millis(chance.random_range(0..3_000)),
+        ..Reliability::default()
+    };
     // Recorded failures, unlike random ones, come to an end, so the jobs must finish.
     for _ in 0..chance.random_range(0..6) {
         let start = SimTime::from_secs(chance.random_range(0..90));

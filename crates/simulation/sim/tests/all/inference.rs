@@ -34,11 +34,12 @@ fn world(scenario: &Scenario) -> World {
 }
 
 fn conditions(scenario: &Scenario) -> Conditions {
-    let mut conditions = Conditions::default();
-    conditions.reliability = scenario.reliability.clone().unwrap_or_default();
-    conditions.queues = scenario.queues.clone().unwrap_or_default();
-    conditions.services = scenario.services.clone();
-    conditions
+    Conditions {
+        reliability: scenario.reliability.clone().unwrap_or_default(),
+        queues: scenario.queues.clone().unwrap_or_default(),
+        services: scenario.services.clone(),
+        ..Conditions::default()
+    }
 }
 
 fn replay_of(world: &World, jobs: &[Job], conditions: &Conditions) -> StepwiseReplay<'static> {
@@ -140,8 +141,10 @@ fn scaling_up_that_much_earlier_serves_everything() {
 
 #[test]
 fn a_job_that_checkpoints_saves_its_work_in_the_grace_period() {
-    let mut reliability = switchyard_model::Reliability::default();
-    reliability.checkpoint = Some(SimDuration::from_secs(5 * 3_600));
+    let reliability = switchyard_model::Reliability {
+        checkpoint: Some(SimDuration::from_secs(5 * 3_600)),
+        ..switchyard_model::Reliability::default()
+    };
     for serving in both(&step("volcano", "0").with_reliability(reliability)) {
         assert_near(serving.training_lost.as_hours_f64(), 16.0 / 3.0, 0.02, "only the grace period");
     }

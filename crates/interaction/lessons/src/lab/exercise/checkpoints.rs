@@ -88,11 +88,14 @@ impl Checkpoints {
     }
 
     fn useful_with(&self, interval: u32, restart: u32) -> f64 {
-        let mut model = Reliability::default();
-        // The rate is per 1,000 node-days.
-        model.failure_rate = 1_000.0 * 1_440.0 / f64::from(self.between_failures);
-        (model.checkpoint, model.checkpoint_write) = (Some(duration(interval)), duration(self.write));
-        model.restart = duration(restart);
+        let model = Reliability {
+            // The rate is per 1,000 node-days.
+            failure_rate: 1_000.0 * 1_440.0 / f64::from(self.between_failures),
+            checkpoint: Some(duration(interval)),
+            checkpoint_write: duration(self.write),
+            restart: duration(restart),
+            ..Reliability::default()
+        };
         model.expected_ettr(1).unwrap_or(0.0)
     }
 

@@ -73,11 +73,11 @@ impl SidesView {
             Verdict::Better | Verdict::Worse => {
                 let waits = row.workloads.get(results.pair.workload as usize)?;
                 // A wait of "0 min" would claim that no job waits.
-                let is_telling = |[left, right]: &[String; 2]| {
+                let needs_row = |[left, right]: &[String; 2]| {
                     left != right && !left.starts_with("0 ") && !right.starts_with("0 ")
                 };
                 let mut rounded = [0, 1].map(|decimals| durations(waits.secs, decimals)).into_iter();
-                let [left, right] = rounded.find(is_telling).filter(|_| waits.is_comparable)?;
+                let [left, right] = rounded.find(needs_row).filter(|_| waits.is_comparable)?;
                 let side = capitalised(&self.sides[1].name.phrase);
                 Some(format!("{side}, these jobs wait {right} on average, not {left}."))
             }

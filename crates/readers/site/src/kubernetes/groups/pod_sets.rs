@@ -58,9 +58,8 @@ impl Builder<'_> {
         (pod_set, assignment): (&Value, &Value),
         pods: std::ops::Range<usize>,
     ) -> Result<PodSet, KubernetesError> {
-        let mut set = PodSet::default();
-        set.name = text(pod_set, "name").into();
-        set.pods = pods.len() as u32;
+        let mut set =
+            PodSet { name: text(pod_set, "name").into(), pods: pods.len() as u32, ..PodSet::default() };
         let alone =
             serde_json::json!({"spec": {"podSets": [{"topologyRequest": pod_set["topologyRequest"]}]}});
         set.topology = JobOptions::read(&alone, &pod_set["template"])?.topology;

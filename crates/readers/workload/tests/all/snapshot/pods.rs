@@ -61,7 +61,7 @@ fn both_count_the_same_resources_by_name() {
     assert_eq!(trace.fleet.resources(NodeId(0)), &expected);
     for terms in [&spec(&snapshot, "whole").terms, &trace.jobs[1].job.spec.terms] {
         assert_eq!(terms.gpu_models, ["nvidia.com/gpu".into()]);
-        assert_eq!(terms.resources.clone(), named(&[("rdma/ib", 1)]));
+        assert_eq!(terms.resources, named(&[("rdma/ib", 1)]));
     }
     assert_eq!(trace.jobs[1].pods[0].extended, named(&[("nvidia.com/gpu", 1), ("rdma/ib", 1)]));
     assert_eq!(size(&snapshot, "slice"), "n 1/[1, 2]/0");

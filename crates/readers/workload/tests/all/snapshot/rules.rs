@@ -11,9 +11,11 @@ pub(crate) fn any(text: &str) {
     let conf = "NodeName=n[0-3] CPUs=4 Gres=gpu:2\nPartitionName=cpu Nodes=n[0-1] MaxTime=60 QOS=part\n";
     let conf = SlurmConf::read("c", conf, &mut |_| Err(String::new())).unwrap();
     let fleet = conf.fleet().unwrap();
-    let mut options = SnapshotOptions::default();
-    options.site = Some(conf.site(&fleet.build().unwrap()).0);
-    options.conf = Some(conf);
+    let options = SnapshotOptions {
+        site: Some(conf.site(&fleet.build().unwrap()).0),
+        conf: Some(conf),
+        ..SnapshotOptions::default()
+    };
     let both =
         [ClusterSnapshot::read(&files, None), ClusterSnapshot::read_with(&files, Some(&fleet), &options)];
     both.iter().flatten().for_each(consistent);

@@ -101,8 +101,7 @@ fn without_reclaim_the_job_stays_pending() {
 
 #[test]
 fn a_borrowing_limit_and_a_high_priority_keep_jobs_pending() {
-    let mut queues = Queues::default();
-    queues.teams = vec![Team::new("climate", 2)];
+    let mut queues = Queues { teams: vec![Team::new("climate", 2)], ..Queues::default() };
     queues.teams[0].borrow = Some(2);
     let mut scheduler = QueueScheduler::new(Kind::Kai, &queues, nodes(&[8]), NOW).unwrap();
     let mut urgent = job(2, "climate", &[3]);

@@ -41,7 +41,6 @@ fn config(mut fields: Value) -> Value {
 }
 
 fn with_objects(objects: Vec<Value>, nodes: Vec<Node>) -> Result<QueueScheduler, QueueError> {
-    let mut queues = Queues::default();
-    queues.objects = objects;
+    let queues = Queues { objects, ..Queues::default() };
     QueueScheduler::new(Kind::Kai, &queues, nodes, NOW)
 }

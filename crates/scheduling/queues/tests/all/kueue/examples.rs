@@ -35,16 +35,16 @@ fn admission(scheduler: &QueueScheduler, id: u64) -> Option<&Admission> {
 
 fn with_topology() -> Queues {
     let levels = json!({"levels": [{"nodeLabel": "rack"}, {"nodeLabel": "kubernetes.io/hostname"}]});
-    let mut queues = Queues::default();
-    queues.objects = vec![object("Topology", "racks", &levels)];
-    queues
+    Queues { objects: vec![object("Topology", "racks", &levels)], ..Queues::default() }
 }
 
 /// The recorded case `reclaim_any`, until the owner's job has arrived.
 fn lent_out(reclaim: bool) -> (QueueScheduler, Vec<Decision>) {
-    let mut queues = Queues::default();
-    queues.teams = vec![Team::new("climate", 4), Team::new("genomics", 2), Team::new("language", 2)];
-    queues.reclaim = Some(reclaim);
+    let queues = Queues {
+        teams: vec![Team::new("climate", 4), Team::new("genomics", 2), Team::new("language", 2)],
+        reclaim: Some(reclaim),
+        ..Queues::default()
+    };
     let mut scheduler = scheduler(&queues, &[8]).unwrap();
     for (id, queue, priority) in
         [(1, "language", 100), (2, "language", 100), (3, "genomics", 10), (4, "genomics", 10)]
@@ -125,7 +125,7 @@ fn quota_without_room_is_explained_and_times_out() {
     for (id, gpus) in [(1, 2), (2, 3), (3, 8), (4, 6)] {
         // kube-scheduler spreads pods by their CPUs, so the first two take a node each.
         let mut job = job(id, "any", 1, gpus);
-        job.pods[0].spec = Arc::new(PodSpec::new(Amounts { gpus, cpu_milli: 8000, memory_bytes: 0 })).into();
+        job.pods[0].spec = Arc::new(PodSpec::new(Amounts { gpus, cpu_milli: 8000, memory_bytes: 0 }));
         submit(&mut scheduler, job);
     }
     assert_eq!(
@@ -213,7 +213,7 @@ fn bound_pods_without_an_admission_take_quota_in_the_flavor_of_their_node() {
 #[test]
 fn a_topology_counts_pods_that_no_queue_manages() {
     let mut scheduler = scheduler(&with_topology(), &[8, 8, 8]).unwrap();
-    scheduler.set_other_pods(0, vec![pod(1).spec.into()], SimTime::ZERO);
+    scheduler.set_other_pods(0, vec![pod(1).spec], SimTime::ZERO);
     let mut gang = job(1, "any", 2, 8);
     gang.kueue.topology = Some(TopologyRequest::Required("rack".into()));
     assert_eq!(submit(&mut scheduler, gang), []);
@@ -240,8 +240,7 @@ fn each_resource_group_has_its_own_quota() {
 
 #[test]
 fn teams_can_borrow_the_gpus_that_no_team_owns() {
-    let mut queues = Queues::default();
-    queues.teams = vec![Team::new("a", 2), Team::new("b", 2)];
+    let mut queues = Queues { teams: vec![Team::new("a", 2), Team::new("b", 2)], ..Queues::default() };
     queues.teams[1].borrow = Some(1);
     let limits: Vec<_> =
         scheduler(&queues, &[8]).unwrap().status().iter().map(|queue| (queue.quota, queue.limit)).collect();

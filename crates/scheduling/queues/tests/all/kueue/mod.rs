@@ -38,9 +38,10 @@ fn cluster_queue(name: &str, gpus: u32, mut spec: Value) -> Value {
 
 /// The objects, after a flavor named `gpus`.
 fn queues(objects: &[Value]) -> Queues {
-    let mut queues = Queues::default();
-    queues.objects = [&[object("ResourceFlavor", "gpus", &json!({}))], objects].concat();
-    queues
+    Queues {
+        objects: [&[object("ResourceFlavor", "gpus", &json!({}))], objects].concat(),
+        ..Queues::default()
+    }
 }
 
 /// Nodes `n0`, `n1` and so on with these GPUs, two to a rack.

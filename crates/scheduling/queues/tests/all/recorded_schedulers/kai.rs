@@ -184,8 +184,7 @@ struct Player {
 
 impl Player {
     fn new(objects: Vec<Value>, nodes: Vec<Node>) -> Player {
-        let mut queues = Queues::default();
-        queues.objects = objects;
+        let queues = Queues { objects, ..Queues::default() };
         let mut scheduler = QueueScheduler::new(Kind::Kai, &queues, nodes.clone(), SimTime::ZERO).unwrap();
         assert_eq!(scheduler.unmodeled(), [""; 0]);
         scheduler.set_explains(true);

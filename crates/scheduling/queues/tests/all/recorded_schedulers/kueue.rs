@@ -81,8 +81,10 @@ struct Player<'a> {
 
 impl<'a> Player<'a> {
     fn new(case: &'a Value, config: Value) -> Result<Player<'a>, String> {
-        let mut queues = Queues::default();
-        queues.objects = items(&case["objects"]).iter().cloned().chain([config]).collect();
+        let queues = Queues {
+            objects: items(&case["objects"]).iter().cloned().chain([config]).collect(),
+            ..Queues::default()
+        };
         let nodes = items(&case["nodes"]).iter().map(case::node).collect();
         let scheduler = QueueScheduler::new(Kind::Kueue, &queues, nodes, SimTime::ZERO);
         let mut scheduler = scheduler.map_err(|error| error.to_string())?;

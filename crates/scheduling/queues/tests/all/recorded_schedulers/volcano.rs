@@ -104,8 +104,7 @@ impl Driver {
         let mut config = recordings.config(case["config"].as_str().unwrap());
         config["apiVersion"] = "config.volcano.sh/v1".into();
         config["kind"] = "SchedulerConfiguration".into();
-        let mut queues = Queues::default();
-        queues.objects = [items(&case["objects"]), &[config]].concat();
+        let queues = Queues { objects: [items(&case["objects"]), &[config]].concat(), ..Queues::default() };
         let nodes: Vec<Node> = items(&case["nodes"]).iter().map(case::node).collect();
         let scheduler = QueueScheduler::new(Kind::Volcano, &queues, nodes.clone(), SimTime::ZERO);
         Ok(Driver {

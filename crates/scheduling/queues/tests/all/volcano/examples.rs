@@ -30,8 +30,8 @@ fn reason(scheduler: &QueueScheduler, job: u64) -> (StepKind, String) {
 }
 
 fn teams(reclaim: Option<bool>, borrow: Option<u32>) -> QueueScheduler {
-    let mut queues = Queues::default();
-    queues.teams = vec![Team::new("climate", 4), Team::new("genomics", 4)];
+    let mut queues =
+        Queues { teams: vec![Team::new("climate", 4), Team::new("genomics", 4)], ..Queues::default() };
     (queues.teams[1].borrow, queues.reclaim) = (borrow, reclaim);
     let mut scheduler = QueueScheduler::new(Kind::Volcano, &queues, nodes(1), NOW).unwrap();
     scheduler.set_explains(true);

@@ -46,8 +46,7 @@ fn config(actions: &str, tiers: &Value) -> Value {
 }
 
 fn with_objects(objects: Vec<Value>, node_count: u32) -> Result<QueueScheduler, QueueError> {
-    let mut queues = Queues::default();
-    queues.objects = objects;
+    let queues = Queues { objects, ..Queues::default() };
     QueueScheduler::new(Kind::Volcano, &queues, nodes(node_count), NOW)
 }
 

@@ -73,8 +73,7 @@ fn random_job(id: u64, now: SimTime, random: &mut Stream) -> Job {
     }
     if let Some(pod) = job.pods.first_mut().filter(|_| random.random_bool(0.1)) {
         let amount = *[0, 0, u64::from(u32::MAX)].choose(random).unwrap();
-        pod.spec =
-            Arc::new(PodSpec::new(Amounts { gpus: amount, cpu_milli: amount, memory_bytes: amount })).into();
+        pod.spec = Arc::new(PodSpec::new(Amounts { gpus: amount, cpu_milli: amount, memory_bytes: amount }));
     }
     job.volcano.awaits_pods = random.random_bool(0.3);
     job.volcano.sla_waiting_time = random.random_bool(0.3).then_some(SimDuration::from_secs(5));

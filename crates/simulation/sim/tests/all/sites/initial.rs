@@ -28,11 +28,13 @@ fn snapshot() -> Case {
         StartedJob { job: JobId(job), start: at(start), placement: Placement(vec![share]) }
     };
     let out = |node, down, reason: &str| UnavailableNode { node: NodeId(node), down, reason: reason.into() };
-    let mut initial = InitialState::default();
-    initial.at = at(NOW);
-    initial.running = vec![started(1, 10, 0), started(2, NOW - 50, 1)];
-    initial.held = vec![JobId(3)];
-    initial.unavailable = vec![out(1, false, "fan"), out(2, true, "no power")];
+    let initial = InitialState {
+        at: at(NOW),
+        running: vec![started(1, 10, 0), started(2, NOW - 50, 1)],
+        held: vec![JobId(3)],
+        unavailable: vec![out(1, false, "fan"), out(2, true, "no power")],
+        ..InitialState::default()
+    };
     let mut case = Case::of(4, jobs);
     case.environment.initial = Some(Arc::new(initial));
     case
@@ -83,9 +85,8 @@ fn any_snapshot_matches_the_resumed_replay() {
         let moment = at(case.seed * 35 % 400);
         let replay = case.replay_until(moment);
         case.jobs.retain(|job| replay.cluster().outcome(job.spec.id).is_none());
-        let mut initial = InitialState::default();
         // Some jobs are overdue by then.
-        initial.at = moment + secs(case.seed % 2 * 40);
+        let mut initial = InitialState { at: moment + secs(case.seed % 2 * 40), ..InitialState::default() };
         let running = replay.cluster().running();
         initial.running = running
             .map(|job| StartedJob { job: job.spec.id, start: job.start, placement: job.placement.clone() })
