@@ -57,6 +57,16 @@ pub(crate) fn combined(run: &Run) -> Run {
     }
 }
 
+/// The jobs that had started and were pending again when the replay was stopped, other than model replicas.
+pub(crate) fn pending_again(replay: &StepwiseReplay<'_>) -> Vec<JobId> {
+    if replay.stopped().is_none() {
+        return Vec::new();
+    }
+    let is_replica = |job| replay.services().is_some_and(|plan| plan.replica(job).is_some());
+    let started = replay.spans().iter().map(|span| span.job);
+    started.filter(|job| replay.cluster().pending_job(*job).is_some() && !is_replica(*job)).collect()
+}
+
 /// The jobs whose last attempt was preempted or lost a node.
 pub(crate) fn evicted_last(run: &Run) -> Vec<JobId> {
     let last: BTreeMap<JobId, Outcome> = run.spans.iter().map(|span| (span.job, span.outcome)).collect_tree();

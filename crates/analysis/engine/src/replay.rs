@@ -344,10 +344,7 @@ impl Replayed {
         let (fleet, plan, serving) =
             (Arc::clone(replay.cluster().fleet()), replay.services().cloned(), replay.serving());
         let (takes_turns, suspended) = (replay.takes_turns(), replay.suspended().to_vec());
-        let is_replica = |job| plan.as_ref().is_some_and(|plan| plan.replica(job).is_some());
-        let started = replay.spans().iter().filter(|_| stopped.is_some()).map(|span| span.job);
-        let requeued =
-            started.filter(|job| replay.cluster().pending_job(*job).is_some() && !is_replica(*job)).collect();
+        let requeued = attempts::pending_again(&replay);
         let mut run = attempts::without_resumed_backfills(replay.finish(), &suspended);
         let with_replicas = plan.map(|plan| {
             let all = run.clone();

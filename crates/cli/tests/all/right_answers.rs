@@ -265,7 +265,7 @@ fn a_newer_snapshot_replaces_an_older_one() {
 fn a_requeued_job_waits_up_to_a_stop_in_a_replay_and_in_a_run() {
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/scenarios/preemption.json");
     for command in [
-        &["replay", "--scenario", scenario, "--stop-after", "280s"][..],
+        &["replay", "--scenario", scenario, "--stop-after", "290s"][..],
         &["run", scenario, "--until", "290s"],
     ] {
         let said = switchyard(&[command, &["--json"]].concat());
