@@ -206,13 +206,6 @@ pub(super) fn restart(current: &Simulation) -> Result<Simulation, IntentError> {
     Ok(next.in_scene_of(current).opening_at(current.opened_at, paused))
 }
 
-fn generated(scene: Scene) -> Result<Simulation, IntentError> {
-    let plan =
-        scene.plan().ok_or_else(|| IntentError::CannotRun("this scene has no generated cluster".into()))?;
-    let source = RunSource::planned(&plan, &default()).map_err(|(_, why)| IntentError::CannotRun(why))?;
-    Ok(Simulation::new(source)?.in_scene(scene.open()))
-}
-
 impl Simulation {
     /// Replaces this run, keeping the user's settings and files.
     pub(super) fn replace(&mut self, mut next: Simulation) {

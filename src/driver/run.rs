@@ -8,7 +8,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
 use switchyard_controls::intent::ImportIntent;
 use switchyard_controls::location::Navigate;
-use switchyard_controls::page_command::{NewRun, RunCommand};
+use switchyard_controls::page_command::RunCommand;
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 use switchyard_view::embed::Controls;
 
@@ -18,7 +18,6 @@ use crate::features::baseline::BaselineMessage;
 use crate::input::reactions::TimeJump;
 use crate::navigation::link::Opener;
 use crate::navigation::{self, History, Page};
-use crate::output::camera::LookAt;
 use crate::platform::browser::Browser;
 
 pub(crate) fn change_run(world: &mut World, command: RunCommand) {
