@@ -72,7 +72,8 @@ fn tables_have_the_clock_of_the_trace_and_names_stay_text() {
     let starts: Vec<_> = text(&export, File::Starts).lines().map(times).collect();
     assert_eq!(starts, ["job_id,submit,start,end", "1,1000,1000,1050", "2,1030,1050,"]);
     let metrics = text(&export, File::Metrics);
-    assert!(metrics.contains("\neasy-machine,,,2,1,0,0,10,"), "{metrics}");
+    // The jobs that started waited 0 and 20 s, and the third has been pending for 60 s.
+    assert!(metrics.contains("\neasy-machine,,,2,1,0,0,26.666666666666668,20,60,60,"), "{metrics}");
     let stem = format!("b-x-swf-{}", &export.digest[..6]);
     assert_eq!(export.command(), format!("switchyard run {stem}.json --from 100 --until 100"));
     let svg = text(&export, File::ChartsSvg);
