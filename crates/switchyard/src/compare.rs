@@ -13,6 +13,7 @@ use serde::Serialize;
 use serde_json::Value;
 use switchyard_engine::compare::{self, Compare, Runs};
 use switchyard_engine::comparison::Row;
+use switchyard_engine::metric::Metric;
 use switchyard_engine::resolve::Files;
 use switchyard_engine::verdict::Verdict;
 use switchyard_engine::{RunRequest, comparison};
@@ -125,11 +126,23 @@ pub(crate) fn replicates(options: &mut Options, input: &InputArgs) -> Result<Rep
     Ok(replicates)
 }
 
+/// The other definitions of the main metrics. Text tables leave them out, but programs can look them up in the summary.
+const OTHER_DEFINITIONS: [Metric; 5] = [
+    Metric::MeanToLastStart,
+    Metric::P95ToLastStart,
+    Metric::LastAttemptSlowdown,
+    Metric::EffectiveCpuUtilization,
+    Metric::EffectiveGpuUtilization,
+];
+
 fn summary(comparison: &comparison::Comparison<'_>) -> Table {
     let mut rows: Vec<(&str, &str, &Row)> = Vec::new();
     let mut shown = comparison.shown();
     shown.sort_by_key(|compared| compared.quantity.group());
-    for compared in shown {
+    let is_new = |metric: &Metric| shown.iter().all(|compared| compared.quantity.metric() != Some(*metric));
+    let others: Vec<_> =
+        OTHER_DEFINITIONS.into_iter().filter(is_new).filter_map(|metric| comparison.by(metric)).collect();
+    for compared in shown.into_iter().chain(&others) {
         let metric = compared.quantity.metric().map_or(&*compared.quantity.key, |metric| metric.id());
         rows.extend(comparison.names().zip(&compared.rows).map(|(policy, row)| (metric, policy, row)));
     }

@@ -9,7 +9,7 @@ use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
 use crate::cluster::Cluster;
-use crate::metric::MetricUnit;
+use crate::metric::{Metric, MetricUnit};
 use crate::quantity::{self, Quantity};
 use crate::recorded::Check;
 use crate::replay::caveat;
@@ -185,6 +185,11 @@ impl<'a> Comparison<'a> {
         let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
         rows.shared_sort_by_key(|compared| compared.quantity.place());
         rows
+    }
+
+    /// Compares the policies by any metric. `None` if it has no value in any run.
+    pub fn by(&self, metric: Metric) -> Option<Compared> {
+        Compared::of(Quantity::of_metric(metric), self.trials)
     }
 
     /// What a GPU-hour costs, if the runs have a price.
