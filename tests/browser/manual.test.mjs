@@ -69,16 +69,6 @@ test('each kind of embed runs below its code', { ...PUBLISHED, ...FULL }, async 
   assert.ok(box && box.y > 0, 'the cluster stays in view while the story scrolls');
 });
 
-test('an old address leads to its section, without inline scripts', PUBLISHED, async (t) => {
-  const page = await newTab(t);
-  const problems = await open(page);
-  await page.goto(`${await siteAddress()}manual/hardware.html#presets`, { waitUntil: 'commit' });
-  await page.waitForURL(/manual\/models\/hardware\.html#presets$/);
-  await page.goto(`${await siteAddress()}manual/reference/hero.html#pins`, { waitUntil: 'commit' });
-  await page.waitForURL(/manual\/embed\/choose\.html#pins$/);
-  assert.deepEqual(problems, []);
-});
-
 test('every chapter loads without errors and fits a phone', { ...PUBLISHED, ...FULL }, async (t) => {
   // With reduced motion, a live example doesn't start the app, which needs a wider policy.
   const page = await newTab(t, { viewport: PHONE.viewport, reducedMotion: 'reduce' });

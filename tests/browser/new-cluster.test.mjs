@@ -38,7 +38,7 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   await visited.press('Meta\'s RSC-1 rate');
   await visited.press('Checkpoints: 4 h');
 
-  assert.match((await answerTo(visited, 'nodes=+8')).words, /^With 8 more nodes \(\+\d+% GPUs\), the mean time pending drops from/);
+  assert.match((await answerTo(visited, 'nodes=+8')).words, /^With 8 more nodes \(\+\d+% GPUs\), the mean wait drops from/);
   await visited.press('No failures');
   const failures = await answerTo(visited, 'failure-rate=0');
   assert.match(failures.words, /^Failures add .* to the training run\.$/);
