@@ -11,7 +11,8 @@ use switchyard_model::{FleetSpec, InputTable, Job, SharedSort, SimDuration, SimT
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_site::snapshot::SnapshotOptions;
-use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, kind_of, text_of};
+use switchyard_text::text_of;
+use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, kind_of};
 
 use crate::replicate::Replicate;
 use crate::run_source::{BrowserClock, RunSource};

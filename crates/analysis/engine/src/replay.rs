@@ -17,8 +17,9 @@ use switchyard_scheduler::{
     Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, StepwiseReplay, Stopped,
 };
 use switchyard_site::kubernetes::KubernetesError;
+use switchyard_text::memory;
+use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{PodJob, PodTrace};
-use switchyard_workload::{Workload, memory};
 
 pub use self::caveats::{caveat, ignores_reservations, reservations_caveat};
 use crate::attempts;

@@ -6,7 +6,7 @@ use switchyard_format::grouped;
 use switchyard_inputs::input_file::{InputFile, base_name};
 use switchyard_model::{CollectTree, SharedSort, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World};
-use switchyard_workload::{plain_json, text_of};
+use switchyard_text::{plain_json, text_of};
 
 use crate::run_source::{JobSource, RunSource};
 

@@ -13,7 +13,8 @@ use switchyard_settings::job_changes::JobChanges;
 use switchyard_site::kubernetes::refusal_of_printed;
 use switchyard_site::slurm_conf::{NodeChoice, TopologyConf};
 use switchyard_site::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
-use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload, kind_of, text_of};
+use switchyard_text::text_of;
+use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload, kind_of};
 
 use super::backtest::JobLog;
 use super::evidence::Evidence;

@@ -94,7 +94,7 @@ fn find(args: &InspectArgs, name: &str, head: Vec<u8>, input: Box<dyn BufRead>) 
     let kind = if told { None } else { Some(kind_of(name, &head)?) };
     let mut input = Cursor::new(head).chain(input);
     let mut all = || open::rest_of(&args.file, &mut input);
-    let text = |bytes: Vec<u8>| switchyard_workload::text_of(name, &bytes);
+    let text = |bytes: Vec<u8>| switchyard_text::text_of(name, &bytes);
     Ok(match kind {
         None | Some(FileKind::Jobs(_)) => jobs(args, name, Box::new(input))?,
         Some(FileKind::Pods) => {

@@ -83,7 +83,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let text = if args.example {
         builtin::SCENARIO.text.to_owned()
     } else {
-        switchyard_workload::text_of(&file, &open::bytes_of(path)?)?
+        switchyard_text::text_of(&file, &open::bytes_of(path)?)?
     };
     let refused = |source: ScenarioError| Failure::invalid(path, &source);
     let mut scenario = Scenario::from_json(&text).map_err(refused)?;

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use switchyard_format::csv::rows;
 use switchyard_model::CollectTree;
-use switchyard_site::parse::sheet::number;
-use switchyard_workload::text_of;
+use switchyard_text::sheet::number;
+use switchyard_text::text_of;
 
 use crate::class::{Student, folded};
 use crate::submission::MOST_BYTES;

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use switchyard_inputs::input_file::checksum;
 use switchyard_link::{LinkError, pack, unpack};
-use switchyard_workload::text_of;
+use switchyard_text::text_of;
 
 use crate::assignment::{MOST_LABS, VERSION, check_name, first_version, is_first_version};
 use crate::class::folded;

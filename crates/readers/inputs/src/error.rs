@@ -9,8 +9,8 @@ use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
 use switchyard_settings::{Setting, table};
 use switchyard_site::FleetYamlError;
 use switchyard_site::slurm_conf::SlurmConfError;
+use switchyard_text::memory::OutOfMemory;
 use switchyard_workload::generate::TooManyJobs;
-use switchyard_workload::memory::OutOfMemory;
 use switchyard_workload::{InflateError, LimitModelError, ReadError, TransformError};
 
 use crate::site_files::SiteError;

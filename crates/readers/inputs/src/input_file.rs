@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{RunDigest, SharedSort};
-use switchyard_workload::{ReadOptions, text_of};
+use switchyard_text::text_of;
+use switchyard_workload::ReadOptions;
 
 use crate::Error;
 

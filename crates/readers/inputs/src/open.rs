@@ -69,7 +69,7 @@ impl Session {
     /// Reads a configuration file as text.
     #[inline(always)]
     pub fn text_of(&self, path: &Path) -> Result<String, Error> {
-        Ok(switchyard_workload::text_of(&name_of(path), &self.config_of(path)?)?)
+        Ok(switchyard_text::text_of(&name_of(path), &self.config_of(path)?)?)
     }
 
     /// Reads and deserializes a JSON file.
@@ -126,15 +126,15 @@ pub fn rest_of(path: &Path, input: impl Read) -> Result<Vec<u8>, Error> {
 
 /// Deserializes a JSON object. `file` is the name to use in errors.
 pub fn json_in<T: serde::de::DeserializeOwned>(file: &str, bytes: &[u8]) -> Result<T, Error> {
-    let text = switchyard_workload::text_of(file, bytes)?;
-    let json = switchyard_workload::plain_json(&text);
+    let text = switchyard_text::text_of(file, bytes)?;
+    let json = switchyard_text::plain_json(&text);
     if !json.trim_start().starts_with('{') {
         let found = text.trim().chars().take(FOUND_CHARS).collect();
         return Err(Error::NoObject { file: file.to_owned(), found });
     }
     serde_json::from_str(&json).map_err(|error| Error::Invalid {
         file: file.to_owned(),
-        problem: switchyard_site::parse::json_problem::json_message(&json, &error),
+        problem: switchyard_text::json_problem::json_message(&json, &error),
     })
 }
 

@@ -6,10 +6,11 @@ use switchyard_kube::Node;
 use switchyard_model::{FleetSpec, Names, PodRecord, Progress, SimDuration};
 use switchyard_queues::{Kind, Queues};
 use switchyard_site::read_fleet_yaml;
+use switchyard_text::text_of;
 use switchyard_workload::generate::Generator;
 use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace, is_dump};
 use switchyard_workload::{
-    DEMAND_MAX, FileKind, Recipe, Workload, fleet_for, inflate, kind_of, openb, shuffled, text_of,
+    DEMAND_MAX, FileKind, Recipe, Workload, fleet_for, inflate, kind_of, openb, shuffled,
 };
 
 use crate::open::{self, Opened};

@@ -5,7 +5,7 @@ use std::path::Path;
 use switchyard_queues::Queues;
 use switchyard_settings::RunSpec;
 use switchyard_site::kubernetes::read_queues;
-use switchyard_workload::{plain_json, text_of};
+use switchyard_text::{plain_json, text_of};
 
 use crate::{Error, Session, open};
 

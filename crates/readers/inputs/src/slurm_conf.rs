@@ -5,8 +5,9 @@ use serde::{Deserialize, Serialize};
 use switchyard_format::{count, unit, units_of};
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::Policy;
+use switchyard_text::plain_json;
 use switchyard_workload::downtime::Table;
-use switchyard_workload::{FileKind, kind_of, plain_json};
+use switchyard_workload::{FileKind, kind_of};
 
 use crate::Error;
 use crate::input_file::InputFile;
@@ -138,7 +139,7 @@ pub fn fleet_of(file: &InputFile) -> Result<FleetSpec, Error> {
     let text = file.text()?;
     let json = plain_json(&text);
     let fleet: FleetSpec = serde_json::from_str(&json)
-        .map_err(|error| file.invalid(&switchyard_site::parse::json_problem::json_message(&json, &error)))?;
+        .map_err(|error| file.invalid(&switchyard_text::json_problem::json_message(&json, &error)))?;
     fleet.build().map_err(|error| file.invalid(&error))?;
     Ok(fleet)
 }

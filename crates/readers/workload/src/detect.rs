@@ -1,11 +1,12 @@
 //! Detects a file's format from its first lines.
 
-use crate::error::{ReadError, shown};
-use crate::sheet::{Layout, Split, duration, heading, number};
-use crate::unsupported::{self, refusal};
-use crate::{Format, ReadOptions, kind, plain_json, sacct, swf, table};
+use crate::unsupported;
+use crate::{Format, ReadOptions, kind, sacct, swf, table};
+use switchyard_text::error::{ReadError, shown};
+use switchyard_text::plain_json;
+use switchyard_text::sheet::{Layout, Split, duration, heading, number};
 
-const NO_HEADER: unsupported::Foreign = (
+const NO_HEADER: switchyard_text::error::Foreign = (
     "a table without a header",
     "add a first line that names its columns in order, with the same separator, such as submit,runtime,procs or \
      pid,arrival,burst",
@@ -21,13 +22,13 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     }
     if crate::downtime::Table::of_head(head).is_some() {
         let remedy = "pass it to replay, compare or sweep along with a job trace";
-        return Err(refusal(file, ("a table of node events or reservations", remedy)));
+        return Err(ReadError::other_kind(file, ("a table of node events or reservations", remedy)));
     }
     if let Some(kind) = kind::misplaced_snapshot(head) {
-        return Err(refusal(file, kind));
+        return Err(ReadError::other_kind(file, kind));
     }
     if let Some(json) = json_of(head) {
-        return of_json(&json).map_err(|kind| refusal(file, kind));
+        return of_json(&json).map_err(|kind| ReadError::other_kind(file, kind));
     }
     if swf::layout(head).is_some() {
         return Ok(Format::Swf);
@@ -36,7 +37,7 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
         return Ok(format);
     }
     if let Some(kind) = unsupported::text(head).or_else(|| kind::misplaced(head)) {
-        return Err(refusal(file, kind));
+        return Err(ReadError::other_kind(file, kind));
     }
     // No format matches fully. Pick the closest, so that its reader can report what is missing.
     let dump = sacct::layout(head, &ReadOptions::default());
@@ -58,7 +59,7 @@ pub(crate) fn json_of(head: &str) -> Option<String> {
     (is_list || json.starts_with('{')).then(|| json.to_owned())
 }
 
-fn of_json(json: &str) -> Result<Format, unsupported::Foreign> {
+fn of_json(json: &str) -> Result<Format, switchyard_text::error::Foreign> {
     let has = |member: &str| json.starts_with('{') && json.contains(&format!("\"{member}\""));
     if has("switchyard-jobs") || json.trim_start_matches(['{', ' ', '\n']).starts_with("\"format\"") {
         return Ok(Format::Json);
@@ -97,7 +98,7 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
         return Err(ReadError::WebPage { file: file.to_owned(), line: number, found: shown(line) });
     }
     if is_headerless_exercise(line) {
-        return Err(refusal(file, NO_HEADER));
+        return Err(ReadError::other_kind(file, NO_HEADER));
     }
     if line.contains('|') {
         let names: Vec<String> = line.split('|').map(|name| name.trim().to_owned()).collect();
@@ -119,7 +120,7 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
     }
     if line.split([',', ';', '\t']).count() >= 3 {
         if starts_with_number {
-            return Err(refusal(file, NO_HEADER));
+            return Err(ReadError::other_kind(file, NO_HEADER));
         }
         return Err(ReadError::UnknownTable { file: file.to_owned(), line: number, found: shown(line) });
     }

@@ -39,14 +39,14 @@
 use std::sync::Arc;
 
 use switchyard_model::SimTime;
-use switchyard_site::parse::stamp;
 use switchyard_site::slurm_conf::expand_hosts;
+use switchyard_text::stamp;
 
-use crate::error::{ReadError, wrong_field};
 use crate::report::Report;
-use crate::sheet::heading::{is_among, key};
-use crate::sheet::{Cells, Dialect, Layout, Role, Sheet};
-use crate::source::Source;
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, wrong_field};
+use switchyard_text::sheet::heading::{is_among, key};
+use switchyard_text::sheet::{Cells, Dialect, Layout, Role, Sheet};
 
 const START: &str = "start timestart";
 const END: &str = "end timeend";
@@ -237,7 +237,7 @@ impl Downtime {
     /// # Errors
     /// When the file is neither table, or a row is invalid.
     pub fn read(name: &str, bytes: &[u8]) -> Result<Downtime, ReadError> {
-        let refusal = |kind, remedy| crate::unsupported::refusal(name, (kind, remedy));
+        let refusal = |kind, remedy| ReadError::other_kind(name, (kind, remedy));
         let mut source = Source::open(name, Box::new(bytes))?;
         let found = layout(source.head()).and_then(|layout| Some((Table::of_names(&layout.names)?, layout)));
         let (table, layout) = found.ok_or_else(|| {
@@ -273,7 +273,7 @@ impl Downtime {
             }
         }
         let mut report = Report::default();
-        sheet.finish(&mut report);
+        report.notes.extend(sheet.finish());
         Ok(Downtime {
             file: name.to_owned(),
             table,

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use switchyard_model::{CollectTree, FailureCause, Fleet, NodeId, RecordedFault, Service, SimTime};
 
 use crate::TableError;
-use crate::error::shown;
-use crate::sheet::heading::{self, Unit, is_among};
-use crate::sheet::{self, Cells, Dialect, Layout, Role, Sheet, number};
-use crate::source::Source;
+use switchyard_text::Source;
+use switchyard_text::sheet::heading::{self, Unit, is_among};
+use switchyard_text::sheet::{self, Cells, Dialect, Layout, Role, Sheet, number};
+use switchyard_text::shown;
 
 const NODE: &str = "node nodeid nodename host hostname";
 const START: &str = "start starttime startdate from down downat failedat";

@@ -3,10 +3,10 @@
 use switchyard_model::{InputRows, InputTable};
 
 use crate::report::Place;
-use crate::sheet::heading::{self, is_among};
-use crate::sheet::{Cells, Layout, Split, date, unguarded};
 use crate::table;
 use crate::workload::Row;
+use switchyard_text::sheet::heading::{self, is_among};
+use switchyard_text::sheet::{Cells, Layout, Split, date, unguarded};
 
 /// What accounting systems and textbooks record of a job's run, apart from the columns that the readers know.
 const OUTCOMES: &str = "turnaround turnaroundtime tat jct ct wt rt response responsetime waiting queuetime queuedtime \

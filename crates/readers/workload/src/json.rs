@@ -6,14 +6,14 @@ use std::sync::Arc;
 use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTime};
 
 use crate::batsim::{SECONDS, parse_json};
-use crate::error::{ReadError, shown};
 use crate::input_rows::Keeper;
 use crate::limits::LEAST_LIMIT;
-use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
-use crate::source::Source;
 use crate::workload::{Names, Row, Status, Workload, assemble_with, takes_nothing};
 use crate::write::{JSON_FORMAT, JsonFile, JsonJob};
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, shown};
+use switchyard_text::memory;
 
 /// The memory for a [`JsonJob`], in a list that grows by doubling.
 const PARSED_JOB_BYTES: u64 = 2 * size_of::<JsonJob<'_>>() as u64;

@@ -4,11 +4,11 @@ use switchyard_site::parse::json::is_json;
 use switchyard_site::snapshot::{Part, part_of};
 use switchyard_site::{is_slurm_conf, is_topology_yaml};
 
-use crate::error::ReadError;
-use crate::sheet::Layout;
-use crate::source::Source;
-use crate::unsupported::Foreign;
 use crate::{Format, detect, openb, table};
+use switchyard_text::ReadError;
+use switchyard_text::Source;
+use switchyard_text::error::Foreign;
+use switchyard_text::sheet::Layout;
 
 /// A kind of file that this crate recognizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

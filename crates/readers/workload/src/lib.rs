@@ -67,7 +67,6 @@ mod constraints;
 pub mod demand;
 mod detect;
 pub mod downtime;
-mod error;
 pub mod fault_trace;
 mod fewest_nodes;
 mod fleet;
@@ -79,25 +78,18 @@ mod json;
 mod kind;
 pub mod kubernetes;
 mod limits;
-pub mod memory;
 pub mod openb;
-mod plain_json;
 mod plausible;
 mod profile;
 mod report;
 mod sacct;
 mod scale;
-mod sheet;
 mod slurm_json;
-mod source;
 mod swf;
 mod table;
 mod table_error;
-mod text;
 mod transform;
-mod unpack;
 mod unsupported;
-mod utf16;
 mod workload;
 mod write;
 
@@ -105,12 +97,11 @@ use std::fmt;
 use std::io::BufRead;
 use std::str::FromStr;
 
-use source::Source;
+use switchyard_text::Source;
 use thiserror::Error;
 
 pub use assumed_cpus::drop_assumed_cpus;
 pub use constraints::fit_terms;
-pub use error::ReadError;
 pub use fewest_nodes::pack_on_fewest_nodes;
 pub use fleet::{RecordedUse, fleet_for, guess_fleet};
 pub use generate::{Generator, Pace, Recipe, RecipeError, UnknownGenerator};
@@ -118,12 +109,11 @@ pub use inflate::{DEMAND_MAX, InflateError, inflate, shuffled};
 pub use input_rows::Keep;
 pub use kind::{FileKind, kind_of};
 pub use limits::{LimitModel, LimitModelError, limit_by_partition};
-pub use plain_json::plain_json;
 pub use profile::{Groups, Profile, Spread};
 pub use report::{ChangeKind, Entry, Place, Quirk, Report, SkipReason, Tally, Unmodelled};
 pub use scale::scale_to;
+pub use switchyard_text::ReadError;
 pub use table_error::TableError;
-pub use text::text_of;
 pub use transform::{LoadScale, PartitionMove, Shake, Slice, TransformError};
 pub use workload::{Recorded, Status, SwfRest, Workload};
 pub use write::{Lost, UnknownWriteFormat, WriteFormat, WriteReport, csv_row, is_written, text_cell, write};
@@ -242,7 +232,6 @@ pub fn read_keeping<'a>(
     keep: Keep,
 ) -> Result<(Workload, Report), ReadError> {
     let mut source = Source::open(name, input)?;
-    source.keep = keep;
     let format = match options {
         ReadOptions { format: Some(format), .. } => *format,
         ReadOptions { columns: Some(columns), .. } if columns.iter().any(|column| column.contains('=')) => {
@@ -259,11 +248,11 @@ pub fn read_keeping<'a>(
         Format::Sacct if slurm_json::recognises(source.head()) => {
             slurm_json::read(&mut source, options, &mut report)?
         }
-        Format::Sacct => sacct::read(&mut source, options, &mut report)?,
+        Format::Sacct => sacct::read(&mut source, options, keep, &mut report)?,
         Format::Csv if options.columns.is_none() && gpu_traces::recognizes(source.head()) => {
             gpu_traces::read(&mut source, options, &mut report)?
         }
-        Format::Csv => table::read(&mut source, options, &mut report)?,
+        Format::Csv => table::read(&mut source, options, keep, &mut report)?,
         Format::Json => json::read(&mut source, &mut report)?,
     };
     if let Some((lines, first)) = source.not_utf8() {

@@ -4,8 +4,8 @@ use switchyard_model::{Job, Oracle};
 
 use crate::Format;
 use crate::report::{Report, jobs};
-use crate::sheet::number::is_whole;
 use crate::workload::Workload;
+use switchyard_text::sheet::number::is_whole;
 
 const DAY: f64 = 86_400.0;
 /// One year in seconds, which is also the time limit that stands for `UNLIMITED`.

@@ -6,7 +6,7 @@ use std::fmt;
 use switchyard_model::JobId;
 
 use crate::Format;
-use crate::error::ReadError;
+use switchyard_text::ReadError;
 
 /// The maximum number of unused columns to list. A dump with all of sacct's columns would fill a page.
 const UNMODELLED_SHOWN: usize = 12;

@@ -10,12 +10,12 @@ use switchyard_site::parse::entries;
 use switchyard_site::parse::json::{self, at, has_member, is_json, list, text};
 use switchyard_site::{QueueListing, Skipped};
 
-use crate::error::{ReadError, shown};
-use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Tally};
-use crate::source::Source;
 use crate::workload::{Row, Status, Workload, assemble};
 use crate::{ReadOptions, sacct};
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, shown};
+use switchyard_text::memory;
 
 const COLUMNS: &str = "JobID JobIDRaw Cluster User Account Partition QOS Submit Eligible Start ElapsedRaw TimelimitRaw \
     AllocNodes ReqCPUS ReqTRES AllocTRES NodeList Constraints Reservation SubmitLine State";
@@ -76,7 +76,12 @@ pub(crate) fn read(
         delimiter: Some(SEPARATOR.to_owned()),
         ..options.clone()
     };
-    let workload = sacct::read(&mut Source::open(&file, Box::new(rows.as_bytes()))?, &options, report);
+    let workload = sacct::read(
+        &mut Source::open(&file, Box::new(rows.as_bytes()))?,
+        &options,
+        crate::Keep::Nothing,
+        report,
+    );
     let line_of = |row: u64| lines.get(row.saturating_sub(1) as usize).copied().unwrap_or(row);
     report.skipped = moved(&report.skipped, &line_of);
     report.changed = moved(&report.changed, &line_of);

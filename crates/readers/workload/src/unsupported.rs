@@ -1,18 +1,13 @@
 //! Files of kinds that aren't read as jobs: what each is, and what to do with it.
 
-use crate::error::ReadError;
+use switchyard_text::ReadError;
+use switchyard_text::binary::{ORIGINAL, SAVE, TABLE};
+use switchyard_text::error::Foreign;
+
 use crate::sacct::values::is_job_id;
-use crate::sheet::heading::{is_among, key};
+use switchyard_text::sheet::heading::{is_among, key};
 
-/// What a file is, and the remedy.
-pub(crate) type Foreign = (&'static str, &'static str);
-
-const SAVE: &str = "save the sheet with the jobs as CSV";
-const UNPACK: &str = "extract it and use what it contains";
-const ORIGINAL: &str = "provide the jobs as text, either a CSV table or the output of sacct --parsable2";
 const SACCT: &str = "export the jobs with sacct --allusers --parsable2 --format=ALL";
-const TABLE: &str = "convert it to CSV with the columns submit, runtime (or start and end) and procs";
-
 const FROM_PBS: &str = "convert the output of qstat -fx to CSV with the columns ctime, stime, resources_used.walltime and \
      Resource_List.ncpus";
 const FROM_LSF: &str = "export the jobs with bjobs -a -u all -o \"jobid user stat queue submit_time start_time \
@@ -24,56 +19,6 @@ const FROM_CONDOR: &str = "export the jobs with condor_history -af:h ClusterId O
 
 const RECORDS: &str =
     "if it has one object per job, convert it to CSV with switchyard convert FILE -o jobs.csv";
-
-/// Binary formats, recognized by their magic bytes.
-const BINARY: [(&[u8], Foreign); 14] = [
-    (b"PK\x03\x04", ("a zip archive", UNPACK)),
-    (b"7z\xbc\xaf", ("a 7z archive", UNPACK)),
-    (b"Rar!\x1a", ("a RAR archive", UNPACK)),
-    (b"\xd0\xcf\x11\xe0", ("an Excel workbook (xls) or another Office document", SAVE)),
-    (
-        b"PAR1",
-        (
-            "a Parquet file",
-            "convert it to CSV, for example with switchyard convert FILE -o jobs.csv or pandas.read_parquet(FILE).to_csv('jobs.csv')",
-        ),
-    ),
-    (
-        b"ARROW1",
-        (
-            "an Arrow (Feather) file",
-            "convert it to CSV, for example with pandas.read_feather(FILE).to_csv('jobs.csv')",
-        ),
-    ),
-    (
-        b"SQLite format 3",
-        (
-            "an SQLite database",
-            "export its jobs as CSV, for example with sqlite3 -header -csv FILE 'select * from TABLE'",
-        ),
-    ),
-    (b"\x89HDF", ("an HDF5 file", TABLE)),
-    (b"%PDF-", ("a PDF document", ORIGINAL)),
-    (b"{\\rtf", ("a rich text document (RTF)", "save it as plain text")),
-    (b"\x89PNG", ("a PNG image", ORIGINAL)),
-    (b"\xff\xd8\xff", ("a JPEG image", ORIGINAL)),
-    (b"\xff\xfe\0\0", ("UTF-32 text", "save it as UTF-8")),
-    (b"version https://git-lfs", ("a Git LFS pointer", "download the actual file with git lfs pull")),
-];
-
-/// Zip-based formats, recognized by a member's name.
-const ZIPPED: [(&str, Foreign); 4] = [
-    ("opendocument.spreadsheet", ("an OpenDocument spreadsheet (ods)", SAVE)),
-    (
-        "xl/work",
-        (
-            "an Excel workbook (xlsx)",
-            "save the sheet with the jobs as CSV, or if it is a job trace, use the switchyard command, which reads xlsx",
-        ),
-    ),
-    ("Index/Document.iwa", ("an Apple Numbers document", SAVE)),
-    ("word/document", ("a Word document", ORIGINAL)),
-];
 
 const PBS: Foreign = (
     "a PBS or Torque accounting log",
@@ -145,29 +90,6 @@ const TEXT: [(&[&str], Foreign); 23] = [
     (&["INSERT INTO "], ("an SQL dump", TABLE)),
     (&["<?xml", "spreadsheet"], ("an XML spreadsheet", SAVE)),
 ];
-
-pub(crate) fn refusal(file: &str, (kind, remedy): Foreign) -> ReadError {
-    ReadError::OtherKind { file: file.to_owned(), kind, remedy }
-}
-
-pub(crate) fn binary(head: &[u8]) -> Option<Foreign> {
-    let has_member = |name: &str| {
-        head.starts_with(b"PK\x03\x04") && head.windows(name.len()).any(|part| part == name.as_bytes())
-    };
-    match head {
-        [0x80, 4 | 5, 0x95, ..] => Some(("a Python pickle", TABLE)),
-        _ if head.get(257..262) == Some(b"ustar") && head.contains(&0) => Some(("a tar archive", UNPACK)),
-        _ => ZIPPED
-            .iter()
-            .find(|(name, _)| has_member(name))
-            .map(|(_, kind)| *kind)
-            .or_else(|| binary_by_start(head)),
-    }
-}
-
-fn binary_by_start(head: &[u8]) -> Option<Foreign> {
-    BINARY.iter().find(|(start, _)| head.starts_with(start)).map(|(_, kind)| *kind)
-}
 
 fn by_marks(head: &str, kinds: &[(&[&str], Foreign)]) -> Option<Foreign> {
     kinds.iter().find(|(marks, _)| marks.iter().all(|mark| head.contains(mark))).map(|(_, kind)| *kind)

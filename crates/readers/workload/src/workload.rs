@@ -202,9 +202,6 @@ pub(crate) fn takes_nothing(shape: &Shape) -> bool {
     parts == 0 || (each.cpus == 0 && each.gpus == 0)
 }
 
-/// The maximum number of jobs in one file. More wouldn't fit in a typical computer's memory.
-pub(crate) const JOBS_MAX: u64 = 10_000_000;
-
 /// Orders the rows, gives repeated numbers new ones, and counts time from the first submission.
 pub(crate) fn assemble(name: &str, rows: Vec<Row>, report: &mut Report) -> Workload {
     assemble_with(name, rows, &BTreeMap::new(), Keeper::default(), report)

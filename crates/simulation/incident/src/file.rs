@@ -6,7 +6,7 @@ use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, scenario_syntax};
-use switchyard_workload::{plain_json, text_of};
+use switchyard_text::{plain_json, text_of};
 
 use crate::{Action, Component, Target, rules};
 
@@ -283,11 +283,7 @@ impl Incident {
         ];
         let filled = values.iter().fold(text.to_owned(), |text, (key, value)| text.replace(key, value));
         let incident: Incident = serde_json::from_str(&filled).map_err(|error| {
-            format!(
-                "line {}: {}",
-                error.line(),
-                switchyard_site::parse::json_problem::json_problem(&filled, &error)
-            )
+            format!("line {}: {}", error.line(), switchyard_text::json_problem::json_problem(&filled, &error))
         })?;
         Ok(Incident { text: text.into(), ..incident })
     }

@@ -124,7 +124,7 @@ impl Cluster {
         let command: Command = serde_json::from_str(&action).map_err(|error| {
             Error::setting(format!(
                 "invalid action {action}: {}",
-                switchyard_site::parse::json_problem::json_problem(&action, &error)
+                switchyard_text::json_problem::json_problem(&action, &error)
             ))
         })?;
         self.world.apply(command).map_err(|error| Error::setting(error.to_string()))

@@ -12,9 +12,10 @@ use switchyard_inputs::site_files::is_site_file;
 use switchyard_inputs::slurm_conf::fleet_of;
 use switchyard_site::kubernetes::has_queues;
 use switchyard_site::snapshot::{Part, part_of};
+use switchyard_text::text_of;
 use switchyard_workload::demand::Demand;
 use switchyard_workload::downtime::Table;
-use switchyard_workload::{FileKind, TableError, kind_of, text_of};
+use switchyard_workload::{FileKind, TableError, kind_of};
 
 use super::TraceReport;
 use super::queues::has_only_queues;
@@ -69,13 +70,13 @@ pub fn is_lab(bytes: &[u8]) -> bool {
 
 /// Whether a text is meant as a hardware file, valid or not. A scenario may have the same keys, but not at its top level.
 fn is_hardware(text: &str) -> bool {
-    let keys = serde_json::from_str::<serde_json::Map<_, _>>(&switchyard_workload::plain_json(text));
+    let keys = serde_json::from_str::<serde_json::Map<_, _>>(&switchyard_text::plain_json(text));
     keys.is_ok_and(|keys| keys.contains_key("base") || keys.contains_key("interconnect"))
 }
 
 pub(super) fn hardware_of(file: &InputFile) -> Result<Hardware, Error> {
     let text = file.text()?;
-    Hardware::from_json(&switchyard_workload::plain_json(&text)).map_err(|error| file.invalid(&error))
+    Hardware::from_json(&switchyard_text::plain_json(&text)).map_err(|error| file.invalid(&error))
 }
 
 /// Detects the file's kind. Returns `None` if it should be read as a trace.

@@ -24,7 +24,8 @@ use switchyard_scheduler::Policy;
 use switchyard_settings::{Defaults, Group, OF_CONF, RunSpec, Variant, table};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_site::slurm_conf::SlurmConf;
-use switchyard_workload::{Recipe, Workload, memory};
+use switchyard_text::memory;
+use switchyard_workload::{Recipe, Workload};
 
 use crate::cluster::Cluster;
 use crate::replay::has_teams;

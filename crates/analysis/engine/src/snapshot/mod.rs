@@ -11,7 +11,8 @@ use switchyard_inputs::site_files::{SiteFiles, is_site_file, policy_of};
 use switchyard_inputs::{Error, Session, conf, open};
 use switchyard_model::JobId;
 use switchyard_site::snapshot::{SnapshotOptions, part_of};
-use switchyard_workload::{FileKind, kind_of, text_of};
+use switchyard_text::text_of;
+use switchyard_workload::{FileKind, kind_of};
 pub use what_if::WhatIfArgs;
 
 /// The number of leading bytes used to detect a file's kind.

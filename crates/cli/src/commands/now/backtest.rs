@@ -11,7 +11,8 @@ use switchyard_format::counted;
 use switchyard_inputs::load;
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_workload::{ReadOptions, read_from, text_of};
+use switchyard_text::text_of;
+use switchyard_workload::{ReadOptions, read_from};
 
 use super::NowArgs;
 use crate::exit::Exit;

@@ -121,7 +121,7 @@ impl Row {
 
 /// Parses an integer from `least` to `most`. The error says what was expected.
 pub(super) fn whole(text: &str, least: u32, most: u32) -> Result<u32, String> {
-    let number = switchyard_site::parse::sheet::number::whole(text.trim(), b'\t');
+    let number = switchyard_text::sheet::number::whole(text.trim(), b'\t');
     let number =
         number.and_then(|number| u32::try_from(number).ok()).filter(|number| (least..=most).contains(number));
     number.ok_or_else(|| format!("a whole number from {least} to {most}"))

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use switchyard_raft::Term;
-use switchyard_site::parse::sheet::heading::is_among;
+use switchyard_text::sheet::heading::is_among;
 
 use crate::names::Names;
 use switchyard_actions::events::decisions::letter;

@@ -284,9 +284,9 @@ impl Lab {
         }
         let text = decode(bytes);
         let describe = if is_generated {
-            switchyard_site::parse::json_problem::json_problem
+            switchyard_text::json_problem::json_problem
         } else {
-            switchyard_site::parse::json_problem::json_message
+            switchyard_text::json_problem::json_message
         };
         let mut lab: Lab = serde_json::from_str(&text).map_err(|error| describe(&text, &error))?;
         lab.text = text;

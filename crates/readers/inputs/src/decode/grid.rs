@@ -1,6 +1,6 @@
 //! Collects rows of any width as CSV, within a limit on its size.
 
-use switchyard_workload::memory::has_room;
+use switchyard_text::memory::has_room;
 
 use super::Problem;
 use super::unpack::{FREE_BYTES, RATIO_MAX};

@@ -6,8 +6,9 @@ use std::fmt;
 use serde::Deserializer as _;
 use serde::de::{self, SeqAccess, Visitor};
 use serde_json::{Deserializer, Map, Value};
+use switchyard_text::text_of;
 use switchyard_workload::kubernetes::is_dump;
-use switchyard_workload::{FileKind, Format, kind_of, text_of};
+use switchyard_workload::{FileKind, Format, kind_of};
 
 use super::grid::{Budget, Grid};
 use super::{Problem, cell};

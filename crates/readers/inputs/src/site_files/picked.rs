@@ -1,8 +1,9 @@
 //! Works out the role of each file that the user picked. A browser may give their names without folders.
 
 use serde::{Deserialize, Serialize};
+use switchyard_text::plain_json;
 use switchyard_workload::downtime::{Downtime, Table};
-use switchyard_workload::{FileKind, kind_of, plain_json};
+use switchyard_workload::{FileKind, kind_of};
 
 use super::folder::{Beside, Folder, matches, read_conf, split};
 use super::{SiteError, SiteFiles};
@@ -147,7 +148,7 @@ impl<'a> Picked<'a> {
             file.role = Role::Site;
             let json = plain_json(file.text);
             let site = serde_json::from_str(&json).map_err(|error| {
-                SiteError::new(&file.path, &switchyard_site::parse::json_problem::json_message(&json, &error))
+                SiteError::new(&file.path, &switchyard_text::json_problem::json_message(&json, &error))
             })?;
             read.own = Some((file.path.to_owned(), site));
         }

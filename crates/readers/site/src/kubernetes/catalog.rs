@@ -9,7 +9,7 @@ use super::object::{JOB_KEYS, condition, gang_of, label};
 use super::repair::is_from_cluster;
 use super::spec::namespace;
 use crate::parse::json::{at, list, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// The endings of the kinds of objects that are pods or have pods.
 const WORKLOAD_KINDS: [&str; 12] = [

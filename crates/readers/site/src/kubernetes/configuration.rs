@@ -7,7 +7,7 @@ use super::KubernetesError;
 use super::resources::{is_accelerator, kind};
 use super::spec::scheduler_name;
 use crate::parse::json::{at, list, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 const KIND: &str = "KubeSchedulerConfiguration";
 /// The configuration keys that are either read or irrelevant to scheduling.

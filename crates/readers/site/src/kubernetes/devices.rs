@@ -9,7 +9,7 @@ use switchyard_model::{CollectTree, NamedResources};
 use super::spec::namespace;
 use super::{Catalog, ListedPod};
 use crate::parse::json::{at, list, plain, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// Where a pod's resource claim is described, by name within the pod's namespace.
 #[derive(Clone, Debug)]

@@ -8,7 +8,7 @@ use switchyard_model::{SimDuration, SimTime};
 use super::conditions::has_failed;
 use super::spec::namespace;
 use crate::parse::json::{list, text};
-use crate::parse::{shown, stamp};
+use switchyard_text::{shown, stamp};
 
 /// A quoted message is cut to this length.
 const QUOTED_CHARS: usize = 300;

@@ -15,7 +15,7 @@ use super::resources::{is_accelerator, is_gpu_share};
 use super::spec::{namespace, selector};
 use super::{Catalog, Caveat, ListedNode, ListedPod};
 use crate::parse::json::{at, list, text};
-use crate::parse::stamp;
+use switchyard_text::stamp;
 
 /// A namespace and a name.
 type Key = (String, String);

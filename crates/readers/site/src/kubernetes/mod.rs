@@ -109,3 +109,9 @@ impl KubernetesError {
         KubernetesError(message)
     }
 }
+
+impl From<switchyard_text::ReadError> for KubernetesError {
+    fn from(error: switchyard_text::ReadError) -> Self {
+        KubernetesError(error.to_string())
+    }
+}

@@ -15,7 +15,7 @@ use super::quotas::QuotaTraits;
 use super::resources::{allocatable, is_gpu_share, requests, unhealthy_devices};
 use super::spec::{self, equal_to, namespace, selector};
 use crate::parse::json::{at, list, text};
-use crate::parse::{shown, stamp};
+use switchyard_text::{shown, stamp};
 
 /// Labels and annotations that ask a scheduler to start a group of pods together.
 const GANG_KEYS: [&str; 8] = [

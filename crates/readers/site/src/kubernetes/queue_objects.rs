@@ -9,8 +9,9 @@ use super::configuration::find_configuration;
 use super::object::condition;
 use super::repair::repair;
 use super::{KubernetesError, yaml};
+use crate::parse::entries;
 use crate::parse::json::{at, is_json, list, text};
-use crate::parse::{entries, shown};
+use switchyard_text::shown;
 
 /// The schedulers with queues. If the files suggest several equally, the last one is chosen.
 pub(super) const SCHEDULERS: [Kind; 3] = [Kind::Kai, Kind::Volcano, Kind::Kueue];

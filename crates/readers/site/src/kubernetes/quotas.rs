@@ -8,7 +8,7 @@ use super::ListedPod;
 use super::diagnosis::{Storage, StorageRequest};
 use super::spec::selector;
 use crate::parse::json::{at, list, plain, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// Marks a pod template whose `activeDeadlineSeconds` was copied from its job, so that the real pods have none.
 pub(super) const INHERITS_DEADLINE: &str = "inheritsDeadline";

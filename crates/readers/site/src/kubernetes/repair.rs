@@ -10,7 +10,7 @@ use switchyard_model::{CollectTree, SimTime};
 use switchyard_queues::{Kind, QueueScheduler, Queues};
 
 use crate::parse::json::{at, list, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// Each unreadable object takes another pass over all of them, so at most this many are tolerated.
 const UNREADABLE_MAX: usize = 100;

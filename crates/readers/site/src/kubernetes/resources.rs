@@ -9,7 +9,7 @@ use switchyard_model::{CollectTree, JobSpec, NamedResources, NodeClass};
 
 use super::KubernetesError;
 use crate::parse::json::{at, list, plain};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 #[derive(Clone, Default)]
 pub(super) struct Quantities {

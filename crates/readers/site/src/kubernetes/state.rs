@@ -16,7 +16,7 @@ use super::{
     Assembly, Catalog, Caveat, DEFAULT_SCHEDULER, Diagnosis, Inventory, KubernetesError, ListedNode,
     ListedPod, QueueState, Quota,
 };
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// The one resource that `Amounts::gpus` counts here. All other accelerators keep their own names.
 const GPU: &str = "nvidia.com/gpu";

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::io::{self, BufRead};
 
 use serde_json::Value;
+use switchyard_text::ReadError;
 use thiserror::Error;
 
 /// Members of a document whose objects are handed out one by one.
@@ -31,6 +32,17 @@ pub enum EntriesError {
     Io { file: String, error: io::Error },
     #[error("{file}, line {line}, column {column}: {problem}")]
     Json { file: String, line: u64, column: u64, problem: String },
+}
+
+impl From<EntriesError> for ReadError {
+    fn from(error: EntriesError) -> Self {
+        match error {
+            EntriesError::Io { file, error } => ReadError::of_io(&file, error),
+            EntriesError::Json { file, line, column, problem } => {
+                ReadError::Json { file, line, column, problem }
+            }
+        }
+    }
 }
 
 /// Takes an object and the line on which it begins, and may say what is wrong with it.
@@ -193,7 +205,7 @@ impl Cutter<'_> {
             let line = cut
                 .iter()
                 .fold(line, |line, &(first, last)| if first < line { line + last - first } else { line });
-            let problem = super::json_problem::json_problem(&text, &error);
+            let problem = switchyard_text::json_problem::json_problem(&text, &error);
             self.error((line, column), format!("{problem}; export or copy the file again"))
         })
     }

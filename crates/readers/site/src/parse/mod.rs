@@ -3,27 +3,7 @@
 pub mod constraints;
 pub mod entries;
 pub mod json;
-pub mod json_problem;
-pub mod sheet;
-mod slurm_dates;
-mod slurm_durations;
 pub(crate) mod yaml;
-
-pub use slurm_dates::stamp;
-pub use slurm_durations::{digits, duration};
-
-/// The maximum length of a text that is quoted in a message.
-const SHOWN_CHARS: usize = 60;
-
-/// `text` in one line and short enough for a message.
-pub fn shown(text: &str) -> String {
-    let mut chars = text.chars().map(|c| if c.is_control() { ' ' } else { c });
-    let mut short: String = chars.by_ref().take(SHOWN_CHARS).collect();
-    if chars.next().is_some() {
-        short.push('…');
-    }
-    short
-}
 
 /// `n1, n2 and 3 more`: the first `count` names, and how many are left.
 pub(crate) fn first_of(names: &[impl AsRef<str>], count: usize) -> String {

@@ -2,7 +2,7 @@
 
 use serde::de::DeserializeOwned;
 
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// What is wrong in a text, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use super::Spot;
 use super::error::SlurmConfError;
 use super::lines::lines;
 use super::pairs::pairs;
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// The maximum nesting depth of includes.
 const DEPTH_MAX: usize = 16;

@@ -58,7 +58,7 @@
 //!   admits it before other nodes.
 
 use super::gaps::{Affects, GapKind, Gaps};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 const EXAMPLES: usize = 3;
 

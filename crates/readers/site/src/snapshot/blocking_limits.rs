@@ -13,7 +13,8 @@ use super::record::Record;
 use super::request::{CPUS, GPUS};
 use super::site::{self, SeenPartition};
 use super::values;
-use crate::parse::{first_of, shown};
+use crate::parse::first_of;
+use switchyard_text::shown;
 
 /// The maximum number of a limit's holders that are named.
 const NAMED: usize = 3;

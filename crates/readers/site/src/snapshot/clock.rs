@@ -40,7 +40,8 @@ pub(super) fn stamp(record: &Record, key: &str) -> Result<Option<(u64, bool)>> {
         return Ok(None);
     }
     let expected = "a time like 2026-01-05T14:02:11 (unset SLURM_TIME_FORMAT)";
-    let secs = crate::parse::stamp(text).ok_or_else(|| record.wrong(key, expected))?.as_micros() / 1_000_000;
+    let secs =
+        switchyard_text::stamp(text).ok_or_else(|| record.wrong(key, expected))?.as_micros() / 1_000_000;
     Ok(Some((secs, !text.get(11..).unwrap_or_default().contains(['Z', '+', '-']))))
 }
 

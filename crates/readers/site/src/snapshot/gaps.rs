@@ -6,7 +6,8 @@ use switchyard_model::{CollectTree, Fleet, JobId, NodeId, Site};
 
 use super::ClusterSnapshot;
 use super::queue::Queue;
-use crate::parse::{first_of, shown};
+use crate::parse::first_of;
+use switchyard_text::shown;
 
 /// A reason to distrust the forecast for some jobs.
 #[derive(Clone, Debug, PartialEq, Eq)]

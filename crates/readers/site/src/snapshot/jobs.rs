@@ -19,7 +19,7 @@ use super::running::UNACCOUNTED;
 use super::values::{DAY, UNLIMITED, YEAR};
 use super::waiting::{Choice, Offers, Pools};
 use super::{Result, cautions};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// The seconds that an overdue job keeps running. Slurm looks for jobs past their limit every 30 s, and then waits `KillWait`.
 const OVERDUE: u64 = 60;

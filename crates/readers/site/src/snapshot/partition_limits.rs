@@ -15,7 +15,7 @@ use super::record::Record;
 use super::request::{CPUS, MEMORY};
 use super::values;
 use super::waiting::Choice;
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// What a job's pending reason says about Slurm's checks of the partition's limits.
 #[derive(Clone, Copy, PartialEq, Eq)]

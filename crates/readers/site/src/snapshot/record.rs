@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{Result, SnapshotError, values};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Record {

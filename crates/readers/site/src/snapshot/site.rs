@@ -14,7 +14,7 @@ use super::nodes::Nodes;
 use super::queue::{Queue, Row, State};
 use super::record::Record;
 use super::values::{self, DAY, UNLIMITED, YEAR, narrow};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// How far ahead a recurring reservation is repeated.
 const REPEATED: u64 = 14 * DAY;

@@ -23,8 +23,8 @@ use super::input::{Input, Kind};
 use super::nodes::Node;
 use super::record::Record;
 use super::site::SeenPartition;
-use crate::parse::shown;
 use crate::slurm_conf::{DEFAULT_TOPOLOGY, NodeChoice, SlurmConf, TopologyConf, memberships};
+use switchyard_text::shown;
 
 /// The output of one `scontrol show topology`.
 pub(super) struct Printed {

@@ -13,12 +13,13 @@ use serde_json::{Map, Value};
 use switchyard_model::{JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
 
 use self::profiles::Profiles;
-use crate::error::{ReadError, shown};
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
-use crate::source::Source;
+use crate::unsupported;
 use crate::workload::{Row, Status, Workload, assemble, number_above_all};
-use crate::{memory, plain_json, unsupported};
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, shown};
+use switchyard_text::{memory, plain_json};
 
 /// The members of a job that the reader uses.
 const MEMBERS: [&str; 5] = ["id", "subtime", "walltime", "res", "profile"];
@@ -32,7 +33,7 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
     memory::admit_document(file, &text, "\"subtime\"", PARSED_JOB_BYTES)?;
     let document: Value = parse_json(file, &text)?;
     if ["profiles", "nb_res"].iter().all(|member| document.get(member).is_none()) {
-        return Err(unsupported::refusal(file, unsupported::OTHER_JSON));
+        return Err(ReadError::other_kind(file, unsupported::OTHER_JSON));
     }
     let jobs = document.get("jobs").and_then(Value::as_array);
     let jobs = jobs.ok_or_else(|| wrong(file, "jobs", "a Batsim job list", document.get("jobs")))?;
@@ -178,7 +179,7 @@ pub(crate) fn parse_json<T: serde::de::DeserializeOwned>(file: &str, text: &str)
     serde_json::from_str(text).or_else(|_| {
         let text = plain_json(text);
         serde_json::from_str(&text).map_err(|error| {
-            let problem = switchyard_site::parse::json_problem::json_problem(&text, &error);
+            let problem = switchyard_text::json_problem::json_problem(&text, &error);
             let problem = if error.is_data() { problem } else { format!("invalid JSON: {problem}") };
             let (line, column) = (error.line() as u64, error.column() as u64);
             ReadError::Json { file: file.to_owned(), line, column, problem }

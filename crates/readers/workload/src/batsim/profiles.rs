@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 use switchyard_model::SimDuration;
 
 use super::{SECONDS, count, seconds, wrong};
-use crate::error::ReadError;
+use switchyard_text::ReadError;
 
 /// Sequences may be made of sequences; a chain longer than this is taken for a mistake.
 const DEPTH_MAX: u32 = 100;

@@ -1,7 +1,7 @@
 //! Reads a value with the unit that a dashboard prints in each cell, such as `1.2K req/s`.
 
-use crate::sheet::heading::is_among;
-use crate::sheet::number;
+use switchyard_text::sheet::heading::is_among;
+use switchyard_text::sheet::number;
 
 /// Grafana's abbreviations, and the SI prefixes.
 const MULTIPLIERS: [(&str, f64); 9] = [

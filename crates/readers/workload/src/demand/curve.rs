@@ -4,7 +4,7 @@ use switchyard_model::SimDuration;
 
 use super::header::{Header, is_date};
 use super::{DAY, HOUR, MINUTE, SECOND, Sample, length, regular_step};
-use crate::error::shown;
+use switchyard_text::shown;
 
 const MAX_POINTS: usize = 100_000;
 const MAX_DAYS: u64 = 1_000;

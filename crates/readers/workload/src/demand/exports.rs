@@ -96,5 +96,5 @@ fn items(array: &Value) -> impl Iterator<Item = &Value> {
 fn logged_at(line: &str) -> Option<String> {
     let (time, _) = line.split_once(" [")?.1.split_once("] \"")?;
     let time = time.replacen(':', " ", 1);
-    crate::sheet::date::parse(&time).map(|_| time)
+    switchyard_text::sheet::date::parse(&time).map(|_| time)
 }

@@ -3,9 +3,9 @@
 use switchyard_model::{Service, SharedSort, SimTime, duration};
 
 use super::{MINUTE, amount, names};
-use crate::error::shown;
-use crate::sheet::heading::{self, Unit, is_among, key};
-use crate::sheet::{Cells, Layout, Split, TITLE_LINES_MAX, date, number};
+use switchyard_text::sheet::heading::{self, Unit, is_among, key};
+use switchyard_text::sheet::{Cells, Layout, Split, TITLE_LINES_MAX, date, number};
+use switchyard_text::shown;
 
 /// The names of columns of times, best first.
 const TIME_NAMES: [&str; 4] = [

@@ -52,9 +52,9 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{DemandCurve, LocalClock, Service, SharedSort, SimDuration, SimTime};
 
 use crate::TableError;
-use crate::source::Source;
 use header::Header;
 use rows::Table;
+use switchyard_text::Source;
 
 /// A time in microseconds, with the demand from then on.
 type Sample = (u64, f64);

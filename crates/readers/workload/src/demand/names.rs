@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use switchyard_model::CollectTree;
 
-use crate::error::shown;
-use crate::sheet::heading::{is_among, key};
+use switchyard_text::sheet::heading::{is_among, key};
+use switchyard_text::shown;
 
 const DEMAND: &str =
     "request requests req reqs rps qps rpm queries invocations calls hits replicas traffic demand";

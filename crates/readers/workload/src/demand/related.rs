@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use super::Sample;
 use super::names::{self, words};
-use crate::sheet::heading::is_among;
+use switchyard_text::sheet::heading::is_among;
 
 /// Words for what a forecasting model gets or gives besides its target.
 const FEATURES: &str = "is has flag holiday weekend weekday workday workingday promo promotion season quarter dayofyear \

@@ -7,10 +7,10 @@ use switchyard_model::SharedSort;
 use super::header::{self, Header};
 use super::{DAY, HOUR, MINUTE, SECOND, amount, names, regular_step};
 use crate::TableError;
-use crate::error::shown;
-use crate::sheet::heading::{is_among, key};
-use crate::sheet::{self, Cells, Dialect, Layout, Role, Sheet, Split, number};
-use crate::source::Source;
+use switchyard_text::Source;
+use switchyard_text::sheet::heading::{is_among, key};
+use switchyard_text::sheet::{self, Cells, Dialect, Layout, Role, Sheet, Split, number};
+use switchyard_text::shown;
 
 const MAX_CELLS: usize = 50_000_000;
 /// With more combinations of labels, the texts describe single rows and not series.

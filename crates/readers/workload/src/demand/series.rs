@@ -9,7 +9,7 @@ use super::names::{self, listed};
 use super::related::{self, Values};
 use super::rows::{Column, Table};
 use super::{HOUR, MINUTE, PER_SECOND, REPLICAS, SECOND, Sample, curve, usual_step};
-use crate::sheet::heading::{is_among, key};
+use switchyard_text::sheet::heading::{is_among, key};
 
 /// How long a sample stands in for missing ones, as in Prometheus.
 const STALENESS: u64 = 5 * MINUTE;

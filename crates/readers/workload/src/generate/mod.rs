@@ -18,7 +18,7 @@ use std::str::FromStr;
 use switchyard_model::FleetSpec;
 use thiserror::Error;
 
-use crate::memory;
+use switchyard_text::memory;
 
 pub use k8s_lab::{K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, K8sJob, k8s_jobs, k8s_lab};
 pub use lublin::{LublinJobs, lublin};

@@ -11,8 +11,8 @@ use super::{
     Generator, JOBS_MAX, K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, LublinJobs, Poisson, SEED_LAB_GAP_SECS,
     TooManyJobs, UnknownGenerator, k8s_lab, lublin, seed_lab, yard,
 };
-use crate::memory;
 use crate::workload::{Recorded, Workload};
+use switchyard_text::memory;
 
 /// Which workload to generate. It is written and read as `NAME:JOBS:SEED` or `NAME:JOBS:SEED:PACE`: `seed-lab:4000:0:11.25`,
 /// `poisson:1000000:1:95%`.

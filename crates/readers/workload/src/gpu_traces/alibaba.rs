@@ -3,11 +3,11 @@
 use switchyard_model::{Resources, Shape, SimDuration, SimTime};
 
 use super::{Entry, Jobs, Outcome};
-use crate::error::{ReadError, wrong_field};
 use crate::report::SkipReason;
-use crate::source::Source;
 use crate::table::FRACTIONS;
 use crate::workload::Status;
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, wrong_field};
 
 /// The column names of the PAI task table, whose published file has no header.
 const PAI_COLUMNS: [&str; 10] = [

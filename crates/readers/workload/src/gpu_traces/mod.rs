@@ -7,13 +7,14 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, JobOptions, JobSpec, Shape, SimDuration, SimTime};
 
-use crate::error::ReadError;
+use crate::ReadOptions;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
-use crate::sheet::Notes;
-use crate::source::Source;
 use crate::workload::{Names, Row, Status, Workload, assemble, number_above_all, takes_nothing};
-use crate::{ReadOptions, memory};
+use switchyard_text::ReadError;
+use switchyard_text::Source;
+use switchyard_text::memory;
+use switchyard_text::sheet::Notes;
 
 /// Whether a text that begins like this is one of the Philly or Alibaba traces.
 pub(crate) fn recognizes(head: &str) -> bool {
@@ -41,7 +42,7 @@ pub(crate) fn read(
     };
     let Jobs { mut rows, unnumbered, notes, .. } = jobs;
     number_above_all(&mut rows, unnumbered.into_iter());
-    notes.tell(report);
+    report.notes.extend(notes.sentences());
     let made_for = crate::fleet::for_gpu_tasks(&rows, &file);
     Ok(Workload { made_for, unix_start: has_dates.then_some(0), ..assemble(&file, rows, report) })
 }

@@ -2,14 +2,15 @@
 
 use serde_json::Value;
 use switchyard_model::{Resources, Shape, SimDuration, SimTime};
+use switchyard_site::parse::entries;
 use switchyard_site::parse::json::{has_member, is_json, list, text};
-use switchyard_site::parse::{entries, stamp};
+use switchyard_text::stamp;
 
 use super::{Entry, Jobs, Outcome};
-use crate::error::{ReadError, shown};
 use crate::report::{ChangeKind, SkipReason};
-use crate::source::Source;
 use crate::workload::Status;
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, shown};
 
 pub(super) fn recognizes(head: &str) -> bool {
     is_json(head) && ["jobid", "attempts", "submitted_time"].iter().all(|name| has_member(head, name))

@@ -13,12 +13,13 @@ use switchyard_site::kubernetes::{
     self as site, Caveat, DEFAULT_SCHEDULER, History, KubernetesError, PastJob, PastPod, PastQueues, Scarce,
     yaml,
 };
-use switchyard_site::parse::{entries, shown};
+use switchyard_site::parse::entries;
+use switchyard_text::shown;
 
 use super::trace::Group;
 use super::{DumpSummary, PodJob, PodTrace};
 use crate::ReadError;
-use crate::source::Source;
+use switchyard_text::Source;
 
 /// The prefix of the notes that are shown next to the results of a comparison.
 pub(super) const NOT_MODELED: &str = "not modeled: ";

@@ -8,7 +8,7 @@ use super::report::{Remark, TableReport};
 use super::table::Row;
 use crate::ReadError;
 use crate::report::Place;
-use crate::sheet::number;
+use switchyard_text::sheet::number;
 
 pub(super) const NODE_COLUMNS: [&str; 5] = ["sn", "cpu_milli", "memory_mib", "gpu", "model"];
 pub(super) const COLUMNS: [&str; 5] = ["name", "cpu_milli", "memory_mib", "num_gpu", "gpu_milli"];

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use csv::StringRecord;
 
-use crate::error::{ReadError, shown, wrong_field};
 use crate::report::Unmodelled;
-use crate::sheet::heading::key;
-use crate::sheet::{Layout, Split, cells, number};
-use crate::source::Source;
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, shown, wrong_field};
+use switchyard_text::sheet::heading::key;
+use switchyard_text::sheet::{Layout, Split, cells, number};
 
 /// An open table, at the row after its header.
 pub(super) struct Table {

@@ -3,9 +3,9 @@
 use memchr::memchr_iter;
 use switchyard_site::parse::constraints;
 
-use crate::error::ReadError;
-use crate::sheet::heading::{self, is_among};
-use crate::sheet::{Role, date, duration, number};
+use switchyard_text::ReadError;
+use switchyard_text::sheet::heading::{self, is_among};
+use switchyard_text::sheet::{Role, date, duration, number};
 
 use super::values;
 

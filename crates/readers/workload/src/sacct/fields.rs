@@ -8,7 +8,7 @@ use super::row::{Fault, Remarks, has_gpu};
 use super::values::{self, Memory, Per, Tres};
 use crate::limits::LEAST_LIMIT;
 use crate::report::ChangeKind;
-use crate::sheet::duration;
+use switchyard_text::sheet::duration;
 
 /// A duration in a column of raw numbers, as a DataFrame may have it.
 fn with_own_unit(text: &str) -> Option<SimDuration> {

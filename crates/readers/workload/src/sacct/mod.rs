@@ -35,13 +35,14 @@ use switchyard_model::{
 };
 use switchyard_site::parse::constraints;
 
-use crate::error::{ReadError, shown};
+use crate::ReadOptions;
 use crate::input_rows::{Keep, Keeper};
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
-use crate::sheet::Notes;
-use crate::source::Source;
 use crate::workload::{Names, Row, UNTIL_EXPORT, Workload, assemble_with, number_above_all};
-use crate::{ReadOptions, memory};
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, shown};
+use switchyard_text::memory;
+use switchyard_text::sheet::Notes;
 
 use columns::{Column, Columns};
 use keys::{ArrayKey, Key, Keys};
@@ -62,6 +63,7 @@ const TASKS_MAX: u64 = 1_000_000;
 pub(crate) fn read(
     source: &mut Source<'_>,
     options: &ReadOptions,
+    keep: Keep,
     report: &mut Report,
 ) -> Result<Workload, ReadError> {
     let file = source.file().to_owned();
@@ -69,14 +71,14 @@ pub(crate) fn read(
     if let Some(layout) = &layout {
         let columns = Columns::of_names(&file, &layout.names, options.keep_running)?;
         if !saved::is_untouched(source.head(), layout, &columns, options) {
-            let mut dump = Dump::new(&file, &columns, source.keep);
+            let mut dump = Dump::new(&file, &columns, keep);
             saved::read(source, layout, &mut dump, options, report)?;
             return Ok(finish(dump, report));
         }
         report.notes.extend(layout.note());
     }
     let (columns, mut records) = open(source, options, layout.map_or(1, |layout| layout.line))?;
-    let (mut dump, mut vocabulary) = (Dump::new(&file, &columns, source.keep), Vocabulary::default());
+    let (mut dump, mut vocabulary) = (Dump::new(&file, &columns, keep), Vocabulary::default());
     while let Some(record) = records.advance(source, &columns)? {
         report.rows += 1;
         let read = records::fields(&file, record, &columns, &vocabulary).and_then(|(fields, repaired)| {
@@ -87,7 +89,7 @@ pub(crate) fn read(
         });
         read.or_else(|error| report.damaged(error, options.skip_damaged))?;
     }
-    records.notes.tell(report);
+    report.notes.extend(records.notes.sentences());
     Ok(finish(dump, report))
 }
 
@@ -391,7 +393,7 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
             }
         }
     }
-    notes.tell(report);
+    report.notes.extend(notes.sentences());
     number_above_all(&mut rows, earlier_attempts.into_iter());
     rows
 }

@@ -1,8 +1,8 @@
 //! Recovers rows and fields when text contains separators or line breaks, since sacct doesn't quote them.
 
-use crate::error::ReadError;
-use crate::sheet::{Notes, is_no_data};
-use crate::source::Source;
+use switchyard_text::ReadError;
+use switchyard_text::Source;
+use switchyard_text::sheet::{Notes, is_no_data};
 
 use super::columns::Columns;
 use super::row::{Meaning, interpret};

@@ -316,7 +316,7 @@ fn skipped_for_state(state: &str) -> Option<(SkipReason, Option<String>)> {
             Some((SkipReason::NotEnded, None))
         }
         "REVOKED" => Some((SkipReason::Revoked, None)),
-        _ => Some((SkipReason::UnknownState, Some(crate::error::shown(state)))),
+        _ => Some((SkipReason::UnknownState, Some(switchyard_text::shown(state)))),
     }
 }
 

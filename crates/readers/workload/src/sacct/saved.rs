@@ -3,11 +3,11 @@
 use super::columns::{Column, Columns, is_header, known_order};
 use super::{Dump, values};
 use crate::ReadOptions;
-use crate::error::ReadError;
 use crate::report::Report;
-use crate::sheet::heading::{self, Unit};
-use crate::sheet::{Cells, Dialect, Layout, Role, Sheet, Split, date, duration, number, unwrapped};
-use crate::source::Source;
+use switchyard_text::ReadError;
+use switchyard_text::Source;
+use switchyard_text::sheet::heading::{self, Unit};
+use switchyard_text::sheet::{Cells, Dialect, Layout, Role, Sheet, Split, date, duration, number, unwrapped};
 
 const CUT_OFF: &str = "was truncated by sacct; export the file with sacct --parsable2, or widen the column, \
      as in --format=JobID%30,AllocTRES%100";
@@ -104,7 +104,7 @@ pub(super) fn read(
         }
         read.or_else(|error| report.damaged(error, options.skip_damaged))?;
     }
-    sheet.finish(report);
+    report.notes.extend(sheet.finish());
     Ok(())
 }
 

@@ -5,7 +5,7 @@ use super::Found;
 use super::columns::{Column, Columns};
 use super::keys::{Key, Keys};
 use crate::report::{Report, SkipReason};
-use crate::sheet::number::is_digits;
+use switchyard_text::sheet::number::is_digits;
 
 #[derive(Debug, Default)]
 pub(super) struct Steps {

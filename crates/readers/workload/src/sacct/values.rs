@@ -1,7 +1,7 @@
 //! Parses sacct's values: timestamps, durations, memory, trackable resources and job IDs.
 
-use switchyard_site::parse::digits;
-pub(crate) use switchyard_site::parse::{duration, stamp};
+use switchyard_text::digits;
+pub(crate) use switchyard_text::{duration, stamp};
 
 /// Slurm marks memory per CPU by this bit of its number of megabytes; some versions print it.
 pub(super) const PER_CPU_FLAG_MIB: u64 = 1 << 31;

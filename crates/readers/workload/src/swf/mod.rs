@@ -23,13 +23,13 @@ use switchyard_model::{
 };
 
 use crate::ReadOptions;
-use crate::error::{ReadError, wrong_field};
 use crate::limits::LEAST_LIMIT;
-use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
-use crate::sheet::{Notes, is_no_data};
-use crate::source::Source;
 use crate::workload::{Names, Row, Status, SwfFields, SwfRest, Workload, assemble};
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, wrong_field};
+use switchyard_text::memory;
+use switchyard_text::sheet::{Notes, is_no_data};
 
 use header::{Header, Numbered};
 
@@ -110,7 +110,7 @@ pub(crate) fn read(
             }
         }
     }
-    notes.tell(report);
+    report.notes.extend(notes.sentences());
     Ok(reader.finish(&file, report))
 }
 

@@ -1,11 +1,13 @@
 //! Finds the rows of a log that has a title, or went through a spreadsheet.
 
 use super::{FIELDS, Reader, field};
-use crate::error::ReadError;
 use crate::report::Report;
-use crate::sheet::{Cells, Dialect, Layout, Role, Sheet, Split, TITLE_LINES_MAX, heading, number, unwrapped};
-use crate::source::Source;
 use crate::table;
+use switchyard_text::ReadError;
+use switchyard_text::Source;
+use switchyard_text::sheet::{
+    Cells, Dialect, Layout, Role, Sheet, Split, TITLE_LINES_MAX, heading, number, unwrapped,
+};
 
 /// Where the first row of 18 numbers is, unless a header above it says that they mean something else.
 pub(crate) fn layout(head: &str) -> Option<Layout> {
@@ -111,6 +113,6 @@ pub(super) fn read(
         let read = reader.row(&file, row.line, &mut fields.into_iter(), report);
         read.or_else(|error| report.damaged(error, skip_damaged))?;
     }
-    sheet.finish(report);
+    report.notes.extend(sheet.finish());
     Ok(())
 }

@@ -9,15 +9,15 @@ use switchyard_model::{
 use super::columns::Columns;
 use super::names::Meaning;
 use super::{size, textbook, values};
-use crate::error::{ReadError, wrong_field};
 use crate::fleet;
 use crate::generate::K8sJob;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::sacct::UNLIMITED;
-use crate::sheet::heading::is_among;
-use crate::sheet::{Cells, Notes, duration, number, unguarded};
 use crate::workload::{Names, Row, Status, UNTIL_EXPORT, takes_nothing};
+use switchyard_text::error::{ReadError, wrong_field};
+use switchyard_text::sheet::heading::is_among;
+use switchyard_text::sheet::{Cells, Notes, duration, number, unguarded};
 
 /// The tolerance for comparing times, since a spreadsheet may have dropped their seconds.
 const ROUNDING: SimDuration = SimDuration::from_secs(60);

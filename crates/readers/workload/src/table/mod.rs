@@ -70,15 +70,15 @@ use std::collections::BTreeMap;
 
 use switchyard_model::{Profile, ProfileError};
 
-use crate::error::{ReadError, shown};
 use crate::input_rows::Keeper;
-use crate::memory;
 use crate::plausible::{Oddity, Quantity};
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
-use crate::sheet::{Cells, Layout, Sheet, Split};
-use crate::source::Source;
 use crate::workload::{Names, Row, Workload, assemble_with, number_above_all};
 use crate::{ReadOptions, plausible};
+use switchyard_text::Source;
+use switchyard_text::error::{ReadError, shown};
+use switchyard_text::memory;
+use switchyard_text::sheet::{Cells, Layout, Sheet, Split};
 
 use columns::Columns;
 use job::{JobReader, TableRow};
@@ -92,6 +92,7 @@ pub(crate) const FRACTIONS: &str = "fractional GPUs and CPUs are rounded up to w
 pub(crate) fn read(
     source: &mut Source<'_>,
     options: &ReadOptions,
+    keep: crate::Keep,
     report: &mut Report,
 ) -> Result<Workload, ReadError> {
     let file = source.file().to_owned();
@@ -101,7 +102,7 @@ pub(crate) fn read(
     let roles = columns.roles();
     let names: Vec<&str> = layout.names.iter().map(String::as_str).collect();
     let unused: Vec<usize> = columns.unused().map(|(place, _)| place).collect();
-    let keeper = Keeper::new(source.keep, &names, columns.place(Meaning::Id), &unused);
+    let keeper = Keeper::new(keep, &names, columns.place(Meaning::Id), &unused);
     let mut sheet = Sheet::open(source, &layout, &roles, columns.dialect())?;
     let mut table = Table { filled: vec![0; roles.len()], keeper, ..Table::default() };
     table.reader.keeps_running = options.keep_running;
@@ -120,7 +121,7 @@ pub(crate) fn read(
     }
     let is_recorded = sheet.has_dates();
     let without_unit = sheet.columns_without_unit().to_vec();
-    sheet.finish(report);
+    report.notes.extend(sheet.finish());
     let workload = table.finish(&file, &columns, has_dates, report);
     let unlikely = plausible::unlikely_runtimes(&workload, is_recorded).filter(|_| !columns.is_textbook);
     for Oddity { quantity, finding, units } in plausible::impossible(&workload).into_iter().chain(unlikely) {
@@ -254,7 +255,7 @@ impl Table {
                 rows,
             })
             .collect();
-        self.reader.notes.tell(report);
+        report.notes.extend(self.reader.notes.sentences());
         let made_for = self.reader.fleet(&self.rows, file);
         let unix_start = has_dates.then_some(0);
         let workload = assemble_with(file, self.rows, &self.profiles, self.keeper, report);

@@ -12,8 +12,8 @@
 use std::sync::LazyLock;
 
 use super::textbook::Textbook;
-use crate::sheet::Role;
-use crate::sheet::heading::{self, Unit};
+use switchyard_text::sheet::Role;
+use switchyard_text::sheet::heading::{self, Unit};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Meaning {

@@ -1,7 +1,7 @@
 //! Resource requests as PBS Pro and Torque write them.
 
 use crate::sacct::values::Tres;
-use crate::sheet::number;
+use switchyard_text::sheet::number;
 
 /// Whether the text is a PBS resource request, rather than a number or one of Slurm's lists.
 pub(super) fn is_request(text: &str) -> bool {

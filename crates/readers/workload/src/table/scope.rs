@@ -3,9 +3,9 @@
 use super::columns::Columns;
 use super::names::{Fit, Meaning, meaning_of};
 use super::{slurm, values};
-use crate::error::{ReadError, shown};
-use crate::sheet::Dialect;
-use crate::sheet::heading::{self, is_among};
+use switchyard_text::error::{ReadError, shown};
+use switchyard_text::sheet::Dialect;
+use switchyard_text::sheet::heading::{self, is_among};
 
 pub(super) const AMOUNTS: [Meaning; 3] = [Meaning::Cpus, Meaning::Gpus, Meaning::MemoryMib];
 /// Columns that only a scheduler's own records have. Schedulers record totals.

@@ -6,11 +6,11 @@ use super::job::TableRow;
 use super::names::Meaning;
 use super::scope::Scope;
 use super::{slurm, values};
-use crate::error::ReadError;
 use crate::report::ChangeKind;
 use crate::sacct::values::{self as sacct, Per, gres_gpus};
-use crate::sheet::Notes;
-use crate::sheet::heading::is_among;
+use switchyard_text::ReadError;
+use switchyard_text::sheet::Notes;
+use switchyard_text::sheet::heading::is_among;
 
 /// The job's shape, or `None` if it has zero nodes or tasks.
 pub(super) fn shape(

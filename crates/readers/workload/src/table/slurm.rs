@@ -5,7 +5,7 @@ use super::job::TableRow;
 use super::names::Meaning;
 use super::scope::Scope;
 use crate::sacct::values::{Memory, Per, memory};
-use crate::sheet::heading::{is_among, key};
+use switchyard_text::sheet::heading::{is_among, key};
 
 /// The scope of a column of generic resources, such as `gpu:2`. `None` for any other column.
 pub(super) fn gres_scope(name: &str) -> Option<Scope> {

@@ -1,7 +1,7 @@
 //! The table of processes in an operating systems course: arrival and burst times for a single CPU.
 
 use super::names::{Meaning, meaning_of};
-use crate::sheet::heading::{self, Unit, is_among};
+use switchyard_text::sheet::heading::{self, Unit, is_among};
 
 const IDS: &str =
     "pid process processes processid processname processno processnumber pno proc procid task taskid name p";

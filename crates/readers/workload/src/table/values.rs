@@ -3,8 +3,8 @@
 use switchyard_model::{SimDuration, SimTime, slurm_time};
 
 use crate::sacct::values as slurm;
-use crate::sheet::heading::is_among;
 use crate::workload::Status;
+use switchyard_text::sheet::heading::is_among;
 
 /// Parses a time such as `599850`, `12.5`, `2017-10-09 07:01:55`, `2017-10-09T07:01:55.250Z`.
 pub(super) fn moment(text: &str) -> Option<SimTime> {
@@ -35,7 +35,7 @@ pub(super) fn count(text: &str) -> Option<u64> {
 /// Resources as sacct lists them, or by their numbers in Slurm's database (`src/common/slurmdb_defs.h`).
 /// PBS's requests are accepted too, and so is a bare node count among them.
 pub(super) fn tres(text: &str) -> Option<slurm::Tres> {
-    if super::pbs::is_request(text) || crate::sheet::number::is_digits(text) {
+    if super::pbs::is_request(text) || switchyard_text::sheet::number::is_digits(text) {
         return super::pbs::resources(text);
     }
     slurm::tres(&format!(",{text}").replace(",1=", ",cpu=").replace(",2=", ",mem=").replace(",4=", ",node="))

@@ -6,13 +6,14 @@ use switchyard_site::kubernetes::read_scheduler_configuration;
 use switchyard_site::read_fleet_yaml;
 use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
 use switchyard_site::snapshot::ClusterSnapshot;
+use switchyard_text::{plain_json, text_of};
 use switchyard_workload::demand::Demand;
 use switchyard_workload::downtime::Downtime;
 use switchyard_workload::kubernetes::Dump;
 use switchyard_workload::openb::{read_nodes, read_pods};
 use switchyard_workload::{
     Format, LimitModel, LoadScale, Profile, ReadOptions, Recipe, Shake, Slice, WriteFormat, fault_trace,
-    fleet_for, kind_of, plain_json, read, text_of, write,
+    fleet_for, kind_of, read, write,
 };
 
 /// Reads the bytes as jobs in this format, and checks the result.

@@ -203,9 +203,9 @@ impl Scenario {
             let problem = "the file is empty; expected a JSON object".to_owned();
             return Err(ScenarioError::Syntax { line: 1, column: 1, problem });
         }
-        let text = switchyard_workload::plain_json(text);
+        let text = switchyard_text::plain_json(text);
         let scenario: Scenario = serde_json::from_str(&text).map_err(|error| {
-            let problem = switchyard_site::parse::json_problem::json_problem(&text, &error);
+            let problem = switchyard_text::json_problem::json_problem(&text, &error);
             // Keys that contradict each other are found once the whole file is read, so they have no position.
             match error.line() {
                 0 => ScenarioError::field("hardware", &problem),

@@ -7,7 +7,7 @@ use switchyard_model::CollectTree;
 
 use crate::kubernetes::groups::Groups;
 use crate::kubernetes::{Caveat, Inventory, ListedPod};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// The priority classes that every cluster has.
 const BUILT_IN_PRIORITIES: [&str; 2] = ["system-cluster-critical", "system-node-critical"];

@@ -9,7 +9,7 @@ use switchyard_model::NamedResources;
 use crate::kubernetes::quotas::amount;
 use crate::kubernetes::{ListedNode, ListedPod};
 use crate::parse::json::{at, list};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// The vGPU resources of Volcano and HAMi, each with the annotation in which its device plugin lists a node's cards.
 const REGISTERS: [(&str, &str); 2] = [

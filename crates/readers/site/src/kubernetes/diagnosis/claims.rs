@@ -10,7 +10,7 @@ use crate::kubernetes::quotas::amount;
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, ListedPod};
 use crate::parse::json::{at, list, text};
-use crate::parse::{shown, stamp};
+use switchyard_text::{shown, stamp};
 
 /// A namespace and a name.
 type Key = (String, String);

@@ -29,7 +29,8 @@ use super::events::Event;
 use super::groups::Groups;
 use super::quotas::Quota;
 use super::{Assembly, Caveat, DEFAULT_SCHEDULER, Inventory, ListedNode, ListedPod};
-use crate::parse::{first_of, shown};
+use crate::parse::first_of;
+use switchyard_text::shown;
 
 pub(super) use admission::check_admission;
 pub(super) use claims::{Storage, StorageRequest, VolumeClaim};

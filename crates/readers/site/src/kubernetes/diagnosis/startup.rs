@@ -6,7 +6,7 @@ use super::warnings;
 use crate::kubernetes::ListedPod;
 use crate::kubernetes::events::{EventLog, with_message};
 use crate::parse::json::{at, list, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// The reasons of a container that is only waiting its turn.
 const ROUTINE: [&str; 2] = ["ContainerCreating", "PodInitializing"];

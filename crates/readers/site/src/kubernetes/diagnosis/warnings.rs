@@ -3,7 +3,7 @@
 use super::autoscaling;
 use crate::kubernetes::ListedPod;
 use crate::kubernetes::events::{Event, EventLog, Origin, quotation};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// How many other causes of the same failure are quoted after the first.
 const MORE_CAUSES: usize = 4;

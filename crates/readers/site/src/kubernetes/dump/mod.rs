@@ -47,7 +47,7 @@ use super::groups::{Group, Groups};
 use super::inventory::Inventory;
 use super::object::{Object, last_condition};
 use super::{Assembly, ClusterState, KubernetesError, ListedNode, ListedPod};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 pub use history::{History, PastJob, PastPod, PastQueues};
 

@@ -10,7 +10,7 @@ use crate::kubernetes::object::condition;
 use crate::kubernetes::repair::{fault, flavors_of, is_from_cluster, is_placeholder};
 use crate::kubernetes::spec::selector;
 use crate::parse::json::{at, list, plain, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 const GATE: &str = "kueue.x-k8s.io/admission-gated-by";
 

@@ -12,7 +12,7 @@ use serde_json::Value;
 use switchyard_queues::Kind;
 
 use crate::parse::json::{at, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// Settings with a common purpose.
 #[derive(Clone, Copy, Debug)]

@@ -31,7 +31,7 @@ use super::quotas::QuotaRule;
 use super::spec::namespace;
 use super::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, text};
-use crate::parse::{shown, stamp};
+use switchyard_text::{shown, stamp};
 
 pub(super) use history::JobName;
 pub use known::{KNOWN_SETTINGS, KnownSettings};

@@ -11,7 +11,7 @@ use crate::kubernetes::repair::is_from_cluster;
 use crate::kubernetes::spec::{equal_to, namespace, toleration};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, plain, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
 

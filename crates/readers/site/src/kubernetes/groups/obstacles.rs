@@ -12,7 +12,7 @@ use crate::kubernetes::object::KUEUE_PREFIX;
 use crate::kubernetes::repair::{fault, has_hierarchy, is_from_cluster, is_placeholder};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{list, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// The object's job, if it has one.
 type Built = Result<Option<Group>, KubernetesError>;

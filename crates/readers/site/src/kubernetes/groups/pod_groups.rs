@@ -13,7 +13,7 @@ use crate::kubernetes::repair::is_from_cluster;
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, text};
-use crate::parse::{shown, stamp};
+use switchyard_text::{shown, stamp};
 
 /// The priority of a KAI job without a priority class.
 const KAI_DEFAULT_PRIORITY: i32 = 50;

@@ -13,7 +13,7 @@ use crate::kubernetes::ListedPod;
 use crate::kubernetes::events::{Event, quotation};
 use crate::kubernetes::object::label;
 use crate::parse::json::{at, list, text};
-use crate::parse::{shown, stamp};
+use switchyard_text::{shown, stamp};
 
 /// The last time that the scheduler evicted a job.
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use switchyard_queues::Kind;
 use super::manifests::set;
 use crate::kubernetes::Caveat;
 use crate::parse::json::{at, list, plain};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// A PodGroup or a Volcano Job without subgroups. `pods` is how many it has.
 pub(super) fn flatten<'a>(

@@ -12,7 +12,7 @@ use super::{Builder, Group, Key, count, owner_name, priority};
 use crate::kubernetes::object::{condition, label};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, text};
-use crate::parse::{shown, stamp};
+use switchyard_text::{shown, stamp};
 
 const QUEUE_LABEL: &str = "kueue.x-k8s.io/queue-name";
 

@@ -4,12 +4,12 @@ mod rows;
 
 use super::headings::{self, Heading, SINFO, SQUEUE};
 use super::{Kind, cells, paste};
-use crate::parse::sheet::cells::{Cells, unwrapped};
-use crate::parse::sheet::number;
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::gaps::Affects;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Result, queue, values};
+use switchyard_text::sheet::cells::{Cells, unwrapped};
+use switchyard_text::sheet::number;
 
 const COUNTS: &str = "CPUS(A/I/O/T) NODES(A/I/O/T) NODES(A/I)";
 /// Headings, any of which identifies a table of associations.

@@ -6,11 +6,11 @@ use switchyard_model::calendar;
 
 use super::columns::Header;
 use super::{Input, Kind, pairs, paste, settings, unread, wrapped};
-use crate::parse::sheet::cells::is_error;
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::cautions;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Part, Result};
+use switchyard_text::sheet::cells::is_error;
 
 pub(super) const BUNDLE: &str = "# switchyard-snapshot ";
 const CONFIGURATION: &str = "Configuration data as of ";
@@ -262,5 +262,5 @@ fn date(line: &str) -> Option<String> {
     };
     let month = calendar::MONTHS.iter().position(|&name| name == month)?;
     let stamp = format!("{year}-{:02}-{day:0>2}T{time}", month + 1);
-    crate::parse::stamp(&stamp).map(|_| stamp)
+    switchyard_text::stamp(&stamp).map(|_| stamp)
 }

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use switchyard_model::CollectTree;
 
 use super::{Input, Kind, paste};
-use crate::parse::shown;
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::gaps::Affects;
 use crate::snapshot::queue::{self, State};
 use crate::snapshot::record::Record;
 use crate::snapshot::values;
+use switchyard_text::shown;
 
 fn words(line: &str) -> impl Iterator<Item = &str> + Clone {
     line.split([' ', '|', '│', ',', ';', '"', '>', '`']).filter(|word| word.contains(char::is_alphanumeric))

@@ -16,7 +16,8 @@ use crate::kubernetes::events::EventLog;
 use crate::kubernetes::quotas::shown_amount;
 use crate::kubernetes::resources::is_accelerator;
 use crate::kubernetes::{Caveat, ListedNode, ListedPod};
-use crate::parse::{first_of, shown};
+use crate::parse::first_of;
+use switchyard_text::shown;
 
 /// How many problems, nodes or values are named.
 const NAMED: usize = 3;

@@ -5,7 +5,7 @@ use crate::kubernetes::ListedPod;
 use crate::kubernetes::diagnosis::{autoscaling, warnings};
 use crate::kubernetes::events::EventLog;
 use crate::kubernetes::resources::is_accelerator;
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// Parts of the names of the pods that make a node's GPUs available.
 const DEVICE_SOFTWARE: [&str; 5] =

@@ -2,7 +2,7 @@
 
 use super::{Candidate, Problem, problems_of, requests};
 use crate::kubernetes::ListedPod;
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// Names the older pod of the same Deployment whose place a new pod needs.
 pub(super) fn stuck_rollout(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<String> {

@@ -14,7 +14,7 @@ use crate::kubernetes::object::{gang_of, label};
 use crate::kubernetes::queue_objects::{SCHEDULERS, scheduler_of};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod, spec};
 use crate::parse::json::{at, list, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 /// Stands in for a scheduling gate on the pods of a suspended job, which don't exist yet.
 pub const SUSPENDED: &str = "spec.suspend";

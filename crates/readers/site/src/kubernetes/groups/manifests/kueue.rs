@@ -9,7 +9,7 @@ use crate::kubernetes::repair::is_from_cluster;
 use crate::kubernetes::spec::{NAMESPACE_NAME, namespace, selector};
 use crate::kubernetes::{Caveat, KubernetesError};
 use crate::parse::json::{at, list, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 const PRIORITY_LABEL: &str = "kueue.x-k8s.io/priority-class";
 

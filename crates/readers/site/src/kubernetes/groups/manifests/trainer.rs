@@ -15,7 +15,7 @@ use super::{Manifest, VOLCANO_QUEUE, annotation, merge, metadata, only_label, se
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, KubernetesError};
 use crate::parse::json::{at, list, text};
-use crate::parse::shown;
+use switchyard_text::shown;
 
 const RUNTIMES: &str = "clustertrainingruntimes,trainingruntimes";
 /// The name of the job that trains, and of its container.

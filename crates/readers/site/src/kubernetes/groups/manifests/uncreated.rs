@@ -12,7 +12,7 @@ use crate::kubernetes::events::quotation;
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, ListedPod};
 use crate::parse::json::{at, list, text};
-use crate::parse::stamp;
+use switchyard_text::stamp;
 
 /// The sentence for a missing pod if nothing says why it is missing.
 const NOT_CREATED: &str = "Its controller hasn't created the pod, and the dump doesn't say why.";

@@ -224,13 +224,13 @@ fn is_filler(text: &str, header: &str, line: u64, notes: &mut Notes) -> bool {
 }
 
 /// Whether a line is filler or totals, for readers that take lines apart themselves.
-pub(crate) fn is_no_data(text: &str, header: &str, line: u64, notes: &mut Notes) -> bool {
+pub fn is_no_data(text: &str, header: &str, line: u64, notes: &mut Notes) -> bool {
     if text.starts_with(|c: char| c.is_ascii_digit()) {
         return false;
     }
     // A row with a timestamp is a job.
     let is_totals = text.split(['|', '\t', ' ']).next().is_some_and(is_label_of_totals)
-        && !text.split('|').any(|cell| crate::sacct::values::stamp(cell).is_some());
+        && !text.split('|').any(|cell| crate::stamp(cell).is_some());
     if is_totals {
         notes.add(TOTALS_NOTE, line, text);
     }

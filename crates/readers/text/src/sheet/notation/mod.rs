@@ -11,7 +11,7 @@ use super::{Cells, Layout, Split, number};
 
 /// What a column holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Role {
+pub enum Role {
     Text,
     /// A text that may have separators in it without quotes.
     FreeText,
@@ -35,25 +35,25 @@ pub(crate) enum Role {
 }
 
 impl Role {
-    pub(crate) fn is_numeric(self) -> bool {
+    pub fn is_numeric(self) -> bool {
         !matches!(
             self,
             Role::Text | Role::FreeText | Role::List | Role::Id | Role::UnusedStart | Role::UnusedEnd
         )
     }
 
-    pub(crate) fn is_moment(self) -> bool {
+    pub fn is_moment(self) -> bool {
         matches!(self, Role::Submit | Role::Start | Role::End | Role::OtherMoment)
     }
 
-    pub(crate) fn is_duration(self) -> bool {
+    pub fn is_duration(self) -> bool {
         matches!(self, Role::Runtime | Role::Wait | Role::OtherDuration)
     }
 }
 
 /// What the file format implies about its times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Dialect {
+pub enum Dialect {
     /// The time format is unknown. Values are converted to seconds.
     Any,
     /// Like `Any`, but the names are those that the manual defines as seconds.

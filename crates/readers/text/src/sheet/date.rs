@@ -2,7 +2,7 @@
 
 use super::heading::is_among;
 use super::number::is_digits;
-use crate::parse::stamp;
+use crate::stamp;
 
 /// Dates without a year are first parsed in this leap year, because it has every day.
 pub const LEAP_YEAR: u32 = 2024;

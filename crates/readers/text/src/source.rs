@@ -4,10 +4,9 @@ use std::io::{BufRead, BufReader, Cursor, Read};
 
 use memchr::{memchr, memchr_iter};
 
-use crate::Keep;
 use crate::error::ReadError;
 use crate::text::{decoded, with_line_feeds};
-use crate::{unpack, unsupported, utf16};
+use crate::{binary, unpack, utf16};
 
 /// How many bytes are used to detect the format.
 const HEAD_BYTES: u64 = 1 << 18;
@@ -18,7 +17,7 @@ const WHOLE_MAX_MIB: u64 = 512;
 const MIB: u64 = 1 << 20;
 
 /// An open file.
-pub(crate) struct Source<'a> {
+pub struct Source<'a> {
     file: String,
     input: Box<dyn BufRead + 'a>,
     /// The beginning of the text.
@@ -30,13 +29,11 @@ pub(crate) struct Source<'a> {
     number: u64,
     offset: u64,
     not_utf8: Option<(u64, u64)>,
-    /// What the readers of tables keep beside the jobs.
-    pub(crate) keep: Keep,
 }
 
 impl<'a> Source<'a> {
     /// Reads the start of a file, and decompresses it if needed.
-    pub(crate) fn open(file: &str, input: Box<dyn BufRead + 'a>) -> Result<Source<'a>, ReadError> {
+    pub fn open(file: &str, input: Box<dyn BufRead + 'a>) -> Result<Source<'a>, ReadError> {
         let (head, complete, input) = behead(file, input)?;
         let (head, complete, input) = match unpack::packer(&head) {
             None => (head, complete, input),
@@ -46,8 +43,8 @@ impl<'a> Source<'a> {
             }
             Some(tool) => return Err(ReadError::Compressed { file: file.to_owned(), tool }),
         };
-        if let Some(kind) = unsupported::binary(&head) {
-            return Err(unsupported::refusal(file, kind));
+        if let Some(kind) = binary::kind_of(&head) {
+            return Err(ReadError::other_kind(file, kind));
         }
         // Windows' shells write what a command prints as UTF-16.
         let (head, complete, input) = if let Some(order) = utf16::byte_order(&head) {
@@ -85,27 +82,26 @@ impl<'a> Source<'a> {
             number: 0,
             offset: if marked { 3 } else { 0 },
             not_utf8: None,
-            keep: Keep::Nothing,
         })
     }
 
     /// The file's name in messages.
-    pub(crate) fn file(&self) -> &str {
+    pub fn file(&self) -> &str {
         &self.file
     }
 
     /// The first complete lines.
-    pub(crate) fn head(&self) -> &str {
+    pub fn head(&self) -> &str {
         &self.head
     }
 
     /// The next line without its end, and its number, from 1.
-    pub(crate) fn next_line(&mut self) -> Result<Option<(u64, &str)>, ReadError> {
+    pub fn next_line(&mut self) -> Result<Option<(u64, &str)>, ReadError> {
         self.line.clear();
         let most = LINE_MAX_MIB * MIB;
         let mut input = (&mut self.input).take(most + 1);
         let read = input.read_until(self.line_end, &mut self.line);
-        let read = read.map_err(|error| unpack::read_error(&self.file, error))? as u64;
+        let read = read.map_err(|error| ReadError::of_io(&self.file, error))? as u64;
         if read == 0 {
             return Ok(None);
         }
@@ -133,15 +129,15 @@ impl<'a> Source<'a> {
     }
 
     /// The bytes that are left, unpacked and in UTF-8.
-    pub(crate) fn reader(&mut self) -> &mut dyn BufRead {
+    pub fn reader(&mut self) -> &mut dyn BufRead {
         &mut self.input
     }
 
     /// All of the text that is left, for formats that can't be read line by line.
-    pub(crate) fn whole(&mut self) -> Result<String, ReadError> {
+    pub fn whole(&mut self) -> Result<String, ReadError> {
         let mut bytes = Vec::new();
         let read = self.reader().take(WHOLE_MAX_MIB * MIB + 1).read_to_end(&mut bytes);
-        let read = read.map_err(|error| unpack::read_error(&self.file, error))? as u64;
+        let read = read.map_err(|error| ReadError::of_io(&self.file, error))? as u64;
         if read > WHOLE_MAX_MIB * MIB {
             return Err(ReadError::TooLarge { file: self.file.clone(), mebibytes: WHOLE_MAX_MIB });
         }
@@ -156,7 +152,7 @@ impl<'a> Source<'a> {
     }
 
     /// The number of lines read so far with invalid UTF-8, and the first such line.
-    pub(crate) fn not_utf8(&self) -> Option<(u64, u64)> {
+    pub fn not_utf8(&self) -> Option<(u64, u64)> {
         self.not_utf8
     }
 }
@@ -167,7 +163,7 @@ type Beheaded<'a> = (Vec<u8>, bool, Box<dyn BufRead + 'a>);
 fn behead<'a>(file: &str, mut input: Box<dyn BufRead + 'a>) -> Result<Beheaded<'a>, ReadError> {
     let mut head = Vec::new();
     let read = (&mut input).take(HEAD_BYTES).read_to_end(&mut head);
-    read.map_err(|error| unpack::read_error(file, error))?;
+    read.map_err(|error| ReadError::of_io(file, error))?;
     let complete = (head.len() as u64) < HEAD_BYTES;
     Ok((head, complete, input))
 }

@@ -24,14 +24,6 @@ pub(crate) fn gzip<'a>(file: &str, packed: impl BufRead + 'a) -> impl Read + 'a 
     RatioLimitedReader { file: file.to_owned(), decoder: MultiGzDecoder::new(packed), out: 0 }
 }
 
-/// Converts an I/O error, unwrapping a `ReadError` if it contains one.
-pub(crate) fn read_error(file: &str, error: io::Error) -> ReadError {
-    match error.downcast::<ReadError>() {
-        Ok(refused) => refused,
-        Err(error) => ReadError::Unreadable { file: file.to_owned(), problem: error.to_string() },
-    }
-}
-
 /// A reader that counts the bytes consumed.
 struct Counted<R> {
     input: R,

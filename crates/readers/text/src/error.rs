@@ -1,10 +1,11 @@
 //! Errors from reading a workload, each with its location, what was expected and what was found.
 
-use switchyard_site::parse::entries::EntriesError;
-pub(crate) use switchyard_site::parse::shown;
 use thiserror::Error;
 
 use crate::memory::describe_limit;
+
+/// What a file is, and what to do with it.
+pub type Foreign = (&'static str, &'static str);
 
 /// The first error in a file. Each message is one sentence that gives the location and a remedy.
 ///
@@ -274,13 +275,26 @@ pub enum ReadError {
 }
 
 impl ReadError {
-    pub(crate) fn two_readings(file: &str, column: &str, why: &str, names: [String; 2]) -> ReadError {
+    /// Converts an I/O error, unwrapping a `ReadError` if it contains one.
+    pub fn of_io(file: &str, error: std::io::Error) -> ReadError {
+        match error.downcast::<ReadError>() {
+            Ok(refused) => refused,
+            Err(error) => ReadError::Unreadable { file: file.to_owned(), problem: error.to_string() },
+        }
+    }
+
+    /// The error for a file that can't be used here.
+    pub fn other_kind(file: &str, (kind, remedy): Foreign) -> ReadError {
+        ReadError::OtherKind { file: file.to_owned(), kind, remedy }
+    }
+
+    pub fn two_readings(file: &str, column: &str, why: &str, names: [String; 2]) -> ReadError {
         let (file, column) = (file.to_owned(), shown(column));
         ReadError::TwoReadings { file, column, why: why.to_owned(), names: Box::new(names) }
     }
 
     /// The error for a column that could be in either of two units.
-    pub(crate) fn two_units(file: &str, column: &str, why: &str, units: [&str; 2]) -> ReadError {
+    pub fn two_units(file: &str, column: &str, why: &str, units: [&str; 2]) -> ReadError {
         ReadError::two_readings(file, column, why, units.map(|unit| format!("{} ({unit})", shown(column))))
     }
 
@@ -306,7 +320,7 @@ fn constant_hint(meaning: &str) -> &'static str {
 }
 
 /// A [`ReadError::Field`], with `found` shortened for the message.
-pub(crate) fn wrong_field(
+pub fn wrong_field(
     file: &str,
     line: u64,
     number: usize,
@@ -318,13 +332,15 @@ pub(crate) fn wrong_field(
     ReadError::Field { file, line, number: number as u64, name, expected, found: shown(found) }
 }
 
-impl From<EntriesError> for ReadError {
-    fn from(error: EntriesError) -> Self {
-        match error {
-            EntriesError::Io { file, error } => crate::unpack::read_error(&file, error),
-            EntriesError::Json { file, line, column, problem } => {
-                ReadError::Json { file, line, column, problem }
-            }
-        }
+/// The maximum length of a text that is quoted in a message.
+const SHOWN_CHARS: usize = 60;
+
+/// `text` in one line and short enough for a message.
+pub fn shown(text: &str) -> String {
+    let mut chars = text.chars().map(|c| if c.is_control() { ' ' } else { c });
+    let mut short: String = chars.by_ref().take(SHOWN_CHARS).collect();
+    if chars.next().is_some() {
+        short.push('…');
     }
+    short
 }

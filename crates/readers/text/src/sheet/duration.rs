@@ -48,7 +48,7 @@ fn with_colons(text: &str) -> Option<f64> {
         .filter(|(whole, part)| whole.contains(':') && number::is_digits(part))
         .unwrap_or((text, ""));
     let fraction = if fraction.is_empty() { 0.0 } else { format!("0.{fraction}").parse().ok()? };
-    Some(crate::parse::duration(whole, false)?.as_secs_f64() + fraction)
+    Some(crate::duration(whole, false)?.as_secs_f64() + fraction)
 }
 
 /// HTCondor's `1+02:03:04`.

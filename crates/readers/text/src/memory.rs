@@ -8,14 +8,15 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use thiserror::Error;
 
 use crate::error::ReadError;
-use crate::workload::JOBS_MAX;
 
+/// The maximum number of jobs in one file. More wouldn't fit in a typical computer's memory.
+pub const JOBS_MAX: u64 = 10_000_000;
 /// Roughly what one job occupies, in bytes.
-pub(crate) const JOB_BYTES: u64 = 400;
+pub const JOB_BYTES: u64 = 400;
 /// What sorting, summarizing and writing add for each job.
 const FINISH_BYTES: u64 = 200;
 /// What reading takes for each job, in all.
-pub(crate) const READ_BYTES: u64 = JOB_BYTES + FINISH_BYTES;
+pub const READ_BYTES: u64 = JOB_BYTES + FINISH_BYTES;
 /// What a replay adds for each job.
 pub const REPLAY_BYTES: u64 = 800;
 /// The bytes that a replay adds for each job if the policy schedules single pods.
@@ -43,7 +44,7 @@ pub fn has_room(bytes: u64) -> bool {
 }
 
 /// How many jobs of this size fit, or `None` if all of them do.
-pub(crate) fn shortfall(jobs: u64, bytes_each: u64, other_bytes: u64) -> Option<u64> {
+pub fn shortfall(jobs: u64, bytes_each: u64, other_bytes: u64) -> Option<u64> {
     let fit = |jobs: u64| has_room(jobs.saturating_mul(bytes_each).saturating_add(other_bytes));
     if jobs < STEP || fit(jobs) {
         return None;
@@ -57,13 +58,13 @@ pub(crate) fn shortfall(jobs: u64, bytes_each: u64, other_bytes: u64) -> Option<
 }
 
 /// Checks that a reader that has `jobs` can add one.
-pub(crate) fn admit_one(file: &str, line: u64, jobs: usize) -> Result<(), ReadError> {
+pub fn admit_one(file: &str, line: u64, jobs: usize) -> Result<(), ReadError> {
     let jobs = jobs as u64;
     admit(file, line, jobs..jobs + 1, jobs)
 }
 
 /// Checks that a reader can add the jobs with these indices. Only `built` jobs are in memory so far.
-pub(crate) fn admit(file: &str, line: u64, jobs: Range<u64>, built: u64) -> Result<(), ReadError> {
+pub fn admit(file: &str, line: u64, jobs: Range<u64>, built: u64) -> Result<(), ReadError> {
     let needed = || jobs.end * FINISH_BYTES + jobs.end.saturating_sub(built) * JOB_BYTES;
     let limit = if jobs.end > JOBS_MAX {
         JOBS_MAX
@@ -76,7 +77,7 @@ pub(crate) fn admit(file: &str, line: u64, jobs: Range<u64>, built: u64) -> Resu
 }
 
 /// Checks that a JSON document can be parsed. Each job has this key, and takes `bytes_each` until the document is dropped.
-pub(crate) fn admit_document(file: &str, text: &str, key: &str, bytes_each: u64) -> Result<(), ReadError> {
+pub fn admit_document(file: &str, text: &str, key: &str, bytes_each: u64) -> Result<(), ReadError> {
     let jobs = text.matches(key).count() as u64;
     let Some(limit) = shortfall(jobs, bytes_each + READ_BYTES, 0) else { return Ok(()) };
     let end = text.match_indices(key).nth(limit as usize).map_or(0, |(at, _)| at);
@@ -85,7 +86,7 @@ pub(crate) fn admit_document(file: &str, text: &str, key: &str, bytes_each: u64)
 }
 
 /// Why a file is limited to `limit` jobs, as a clause of its error.
-pub(crate) fn describe_limit(limit: &u64) -> String {
+pub fn describe_limit(limit: &u64) -> String {
     let (read, replay) = (size(JOBS_MAX * READ_BYTES), size(JOBS_MAX * (READ_BYTES + REPLAY_BYTES)));
     let needs = format!("needs about {read} of memory to read and {replay} to replay");
     match *limit {
@@ -95,7 +96,7 @@ pub(crate) fn describe_limit(limit: &u64) -> String {
 }
 
 /// Formats a size, such as `350 MB` or `1.4 GB`.
-pub(crate) fn size(bytes: u64) -> String {
+pub fn size(bytes: u64) -> String {
     match bytes.div_ceil(1_000_000) {
         megabytes @ ..1000 => format!("{megabytes} MB"),
         megabytes => format!("{} GB", megabytes.div_ceil(100) as f64 / 10.0),

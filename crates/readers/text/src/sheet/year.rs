@@ -5,7 +5,7 @@
 //! it, February has 29 days only if a date falls on the 29th, and dates in all twelve months are an error.
 
 use super::date::LEAP_YEAR;
-use crate::sacct::values::stamp;
+use crate::stamp;
 
 const DAY: f64 = super::duration::DAY;
 /// The days before each month of a leap year.

@@ -3,10 +3,9 @@
 use super::cells::{Cells, Split};
 use super::date;
 use super::heading::{self, Unit};
-use crate::report::lines;
 
 /// The maximum number of nonblank lines above a header.
-pub(crate) const TITLE_LINES_MAX: usize = 100;
+pub const TITLE_LINES_MAX: usize = 100;
 /// The maximum number of letters above a header. Trying each separator on each line is slow in a wide table.
 const TITLE_LETTERS_MAX: usize = 8_000;
 const SAMPLE_ROWS: usize = 200;
@@ -15,30 +14,26 @@ const COLUMNS_MAX: usize = 16_384;
 
 /// Where the rows of a file are.
 #[derive(Clone, Debug)]
-pub(crate) struct Layout {
-    pub(crate) split: Split,
+pub struct Layout {
+    pub split: Split,
     /// The line of the header, or without one of the first row; from 1.
-    pub(crate) line: u64,
+    pub line: u64,
     /// The number of lines before the first row.
-    pub(crate) above: u64,
+    pub above: u64,
     /// The first line of the header, verbatim. Empty if there is no header.
-    pub(crate) header: String,
-    pub(crate) names: Vec<String>,
+    pub header: String,
+    pub names: Vec<String>,
     /// The first rows.
-    pub(crate) sample: Vec<Cells>,
+    pub sample: Vec<Cells>,
     /// The trailing separator added by a spreadsheet that expected a different one.
-    pub(crate) padding: Option<char>,
+    pub padding: Option<char>,
     /// The keys of the lines above the header.
     titles: Vec<String>,
 }
 
 impl Layout {
     /// The first header whose names are `wanted`.
-    pub(crate) fn find(
-        head: &str,
-        separator: Option<u8>,
-        wanted: &dyn Fn(&[String]) -> bool,
-    ) -> Option<Layout> {
+    pub fn find(head: &str, separator: Option<u8>, wanted: &dyn Fn(&[String]) -> bool) -> Option<Layout> {
         let lines: Vec<&str> = head.lines().collect();
         let separator = separator.or_else(|| declared(lines.first()?));
         let (mut without_rows, mut letters) = (None, 0);
@@ -78,7 +73,7 @@ impl Layout {
     }
 
     /// A layout whose header starts after `at` lines and is `height` lines long, possibly 0.
-    pub(crate) fn new(head: &str, at: usize, height: usize, split: Split, names: Vec<String>) -> Layout {
+    pub fn new(head: &str, at: usize, height: usize, split: Split, names: Vec<String>) -> Layout {
         let header = head.lines().nth(at).filter(|_| height > 0).unwrap_or("");
         let rows = (1..)
             .zip(head.lines())
@@ -113,12 +108,12 @@ impl Layout {
             && self.sample.iter().any(is_shifted)
     }
 
-    pub(crate) fn name(&self, column: usize) -> &str {
+    pub fn name(&self, column: usize) -> &str {
         self.names.get(column).map_or("", String::as_str)
     }
 
     /// The first values of a column.
-    pub(crate) fn values(&self, column: usize) -> impl Iterator<Item = &str> {
+    pub fn values(&self, column: usize) -> impl Iterator<Item = &str> {
         let whole = self.sample.iter().filter(|row| row.len() >= self.names.len());
         whole
             .map(move |row| row.get(column))
@@ -126,7 +121,7 @@ impl Layout {
     }
 
     /// The columns of the day and of the time, if this is one of a pair like `Submit date` and `Submit time`.
-    pub(crate) fn day_and_time(&self, column: usize) -> Option<[usize; 2]> {
+    pub fn day_and_time(&self, column: usize) -> Option<[usize; 2]> {
         let stem = |column| heading::parse(self.name(column)).0.replace("date", "").replace("time", "");
         let own = stem(column);
         let find = |is: fn(&str) -> bool| {
@@ -142,7 +137,7 @@ impl Layout {
     }
 
     /// Whether there is a line like `dates=day-first` above the header.
-    pub(crate) fn declares(&self, setting: &str) -> bool {
+    pub fn declares(&self, setting: &str) -> bool {
         self.titles.contains(&heading::key(setting))
     }
 
@@ -152,9 +147,13 @@ impl Layout {
         self.titles.iter().filter_map(year).find(|year| (1970..9999).contains(year))
     }
 
-    pub(crate) fn note(&self) -> Option<String> {
+    pub fn note(&self) -> Option<String> {
         (!self.titles.is_empty() && !self.header.is_empty()).then(|| {
-            format!("The header is on line {}, after {} of other text.", self.line, lines(self.line - 1))
+            format!(
+                "The header is on line {}, after {} of other text.",
+                self.line,
+                switchyard_format::counted(self.line - 1, "line")
+            )
         })
     }
 }

@@ -2,13 +2,13 @@
 
 use super::units::UNIX_TIMES;
 use super::{Column, Dialect, Notation, Role, is_iso, readings};
-use crate::sacct::values::stamp;
 use crate::sheet::date::{self, Date};
 use crate::sheet::duration::{self, DAY};
 use crate::sheet::evidence::{SERIAL_1970, Seen};
 use crate::sheet::heading::Unit;
 use crate::sheet::notes::{MISSING_VALUE, NO_DATE, NO_SECONDS};
 use crate::sheet::{Cells, Notes, Split, number};
+use crate::stamp;
 
 const WHICH_MARK: &str = "could contain either a decimal separator or a thousands separator; add the line \
      decimal=point or decimal=comma at the top of the file";

@@ -36,10 +36,15 @@
 //! | `46027` | rejected if all times fit three years between 2010 and 2035, else seconds | `dates=serial`, `dates=seconds` |
 //! | `20260105` | a date | `dates=yyyymmdd`, `dates=seconds` |
 
+pub mod cells;
+pub mod date;
+pub mod duration;
 mod evidence;
+pub mod heading;
 mod layout;
 mod notation;
 mod notes;
+pub mod number;
 mod other_rows;
 mod rejoin;
 mod rows;
@@ -47,17 +52,15 @@ mod year;
 
 use std::collections::VecDeque;
 
-pub(crate) use cells::{Cells, Split, unguarded, unwrapped};
-pub(crate) use layout::{Layout, TITLE_LINES_MAX};
-pub(crate) use notation::{Dialect, Role};
-pub(crate) use notes::Notes;
-pub(crate) use other_rows::moment;
-pub(crate) use rows::is_no_data;
-pub(crate) use switchyard_site::parse::sheet::{cells, date, duration, heading, number};
+pub use cells::{Cells, Split, unguarded, unwrapped};
+pub use layout::{Layout, TITLE_LINES_MAX};
+pub use notation::{Dialect, Role};
+pub use notes::Notes;
+pub use other_rows::moment;
+pub use rows::is_no_data;
 
 use crate::error::{ReadError, shown, wrong_field};
 use crate::memory;
-use crate::report::Report;
 use crate::source::Source;
 use notation::Notation;
 use rows::Rows;
@@ -66,19 +69,19 @@ use rows::Rows;
 const SAMPLE_ROWS: usize = 1_000;
 
 /// The rows below a header.
-pub(crate) struct Sheet<'s, 'a> {
+pub struct Sheet<'s, 'a> {
     file: String,
     layout: &'s Layout,
     rows: Rows<'s, 'a>,
     notation: Notation,
     /// Rows that were looked at, but not yet read.
     ahead: VecDeque<Cells>,
-    pub(crate) notes: Notes,
+    pub notes: Notes,
 }
 
 impl<'s, 'a> Sheet<'s, 'a> {
     /// `roles` has one entry for each name of the layout.
-    pub(crate) fn open(
+    pub fn open(
         source: &'s mut Source<'a>,
         layout: &'s Layout,
         roles: &'s [Role],
@@ -117,7 +120,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
     }
 
     /// Puts the next row into `row`; false after the last.
-    pub(crate) fn next(&mut self, row: &mut Cells) -> Result<bool, ReadError> {
+    pub fn next(&mut self, row: &mut Cells) -> Result<bool, ReadError> {
         if self.ahead.is_empty() {
             self.look_ahead(std::mem::take(row))?;
         }
@@ -137,7 +140,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
     }
 
     /// Refuses a row that doesn't have one cell for each column.
-    pub(crate) fn check(&self, row: &Cells) -> Result<(), ReadError> {
+    pub fn check(&self, row: &Cells) -> Result<(), ReadError> {
         let (line, expected, found) = (row.line, self.layout.names.len() as u64, row.len() as u64);
         if row.has_open_quote {
             let last = row.len().saturating_sub(1);
@@ -151,30 +154,29 @@ impl<'s, 'a> Sheet<'s, 'a> {
         Ok(())
     }
 
-    pub(crate) fn ambiguous(&self, row: &Cells, column: usize, problem: &'static str) -> ReadError {
+    pub fn ambiguous(&self, row: &Cells, column: usize, problem: &'static str) -> ReadError {
         let (name, found) = (shown(self.layout.name(column)), shown(row.get(column)));
         ReadError::Ambiguous { file: self.file.clone(), line: row.line, name, found, problem }
     }
 
     /// The columns of bare numbers whose unit neither their name nor another column shows.
-    pub(crate) fn columns_without_unit(&self) -> &[usize] {
+    pub fn columns_without_unit(&self) -> &[usize] {
         &self.notation.without_unit
     }
 
     /// Whether the times were calendar dates.
-    pub(crate) fn has_dates(&self) -> bool {
+    pub fn has_dates(&self) -> bool {
         self.notation.has_dates()
     }
 
     /// Whether the dates have no year, so that only the times between them are known.
-    pub(crate) fn lacks_year(&self) -> bool {
+    pub fn lacks_year(&self) -> bool {
         self.notation.lacks_year()
     }
 
-    /// Reports what was skipped and how values were interpreted.
-    pub(crate) fn finish(self, report: &mut Report) {
-        report.notes.extend(self.layout.note());
-        report.notes.extend(self.notation.units(self.layout));
-        self.notes.tell(report);
+    /// Says what was skipped and how values were read.
+    pub fn finish(self) -> Vec<String> {
+        let layout = self.layout.note().into_iter();
+        layout.chain(self.notation.units(self.layout)).chain(self.notes.sentences()).collect()
     }
 }
