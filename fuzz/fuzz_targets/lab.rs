@@ -7,7 +7,7 @@ use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::{Lab, Player};
 
 fn play(bytes: &[u8]) -> Result<(), String> {
-    let mut player = Player::new(Arc::new(Lab::read(bytes)?), None)?;
+    let mut player = Player::new(Arc::new(Lab::read(&String::from_utf8_lossy(bytes))?), None)?;
     for _ in 0..12 {
         if !player.prepare()? {
             continue;

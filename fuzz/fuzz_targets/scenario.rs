@@ -5,7 +5,7 @@ use switchyard_engine::scenario_file;
 use switchyard_sim::Scenario;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let Some(Ok(scenario)) = scenario_file::read("scenario.json", bytes) else { return };
+    let Ok(scenario) = scenario_file::read("scenario.json", &String::from_utf8_lossy(bytes)) else { return };
     let Ok(source) = scenario_file::source(&scenario, None) else { return };
     let Ok(mut world) = source.world() else { return };
     Scenario::from_json(&scenario.to_json()).unwrap();

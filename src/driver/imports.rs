@@ -302,7 +302,8 @@ fn announce(imports: &mut Imports, out: &mut Outputs) -> Option<DroppedDemand> {
         out.tell(news);
     }
     match play? {
-        Play::Lab(file) => drop(out.labs.write(DroppedLab(file))),
+        Play::Lab(file, text) => drop(out.labs.write(DroppedLab::Lab(file.name, text))),
+        Play::Incident(file, text) => drop(out.labs.write(DroppedLab::Incident(file.name, text))),
         Play::Scenario(source) => imports.request(*source, Purpose::Run(Start::Scenario)),
         Play::Demand(file, demand) => return Some((file, demand)),
     }

@@ -5,6 +5,7 @@ export const ON_DEMAND = {
   'the slurm.conf reader': 'switchyard_site::slurm_conf::topology_yaml::',
   'the kubectl dump reader': 'switchyard_site::kubernetes::repair::',
   'the snapshot reader': 'switchyard_forecast::read::',
+  'the text decoder': 'encoding_rs::',
   forecasts: 'switchyard_forecast::play::',
   'What if': 'switchyard_engine::what_if::conclusion::',
   'comparison reports': 'switchyard_report::report::',

@@ -4,9 +4,9 @@ use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
 use switchyard_classroom::{
-    Assignment, COLUMNS, Checker, Class, DISCLAIMER, Gradebook, HEAD_BYTES, HandIn, MOST_BYTES, Row, Rubric,
-    is_hand_in,
+    Assignment, COLUMNS, Checker, Class, DISCLAIMER, Gradebook, HandIn, MOST_BYTES, Row, Rubric,
 };
+use switchyard_workload::{FileKind, Opened, classify};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -27,7 +27,11 @@ const ASK_FOR_ASSIGNMENT: &str = "Add --assignment 'LINK', with the link that yo
 /// which may be the table of an earlier check that is about to be replaced.
 pub(crate) fn is_one(path: &Path) -> bool {
     path.is_dir()
-        || path.is_file() && !is_csv(path) && read(path, HEAD_BYTES).is_ok_and(|head| is_hand_in(&head))
+        || path.is_file()
+            && !is_csv(path)
+            && session::new().raw(path).is_ok_and(|file| {
+                Opened::open("", file).is_ok_and(|file| file.kind == Ok(FileKind::Submission))
+            })
 }
 
 fn is_csv(path: &Path) -> bool {
@@ -48,7 +52,7 @@ fn rubric(given: &str) -> Result<Rubric, Failure> {
     }
     let path = Path::new(given);
     let text = session::new().text_of(path)?;
-    let rubric = if is_hand_in(text.as_bytes()) {
+    let rubric = if classify("", &text) == Ok(FileKind::Submission) {
         HandIn::read(text.as_bytes()).and_then(|(hand_in, _)| Rubric::of_submission(&hand_in))
     } else {
         of_link(&text)

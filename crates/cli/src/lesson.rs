@@ -54,18 +54,9 @@ impl LessonArgs {
     }
 }
 
-/// Whether a file begins like a lab file: with a member `lab` that is a number.
-pub(crate) fn is_one(head: &[u8]) -> bool {
-    let text: String = String::from_utf8_lossy(head)
-        .chars()
-        .filter(|letter| !letter.is_whitespace() && *letter != '\0')
-        .collect();
-    text.split("\"lab\":").skip(1).any(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))
-}
-
-pub(crate) fn run(args: &LessonArgs, file: &str, bytes: &[u8]) -> Result<Exit, Failure> {
+pub(crate) fn run(args: &LessonArgs, file: &str, text: &str) -> Result<Exit, Failure> {
     let refused = |problem| Failure::in_file(file, problem);
-    let lab = Arc::new(Lab::read(bytes).map_err(refused)?);
+    let lab = Arc::new(Lab::read(text).map_err(refused)?);
     if !args.measure.is_empty() {
         show::result(&spreads(&lab, args).map_err(refused)?)?;
         return Ok(Exit::Ok);

@@ -1,27 +1,16 @@
 //! Opens files for the commands that need no [session](crate::session) of their own; `-` is standard input.
 
-use std::io::BufRead;
 use std::path::{Path, PathBuf};
 
 use switchyard_inputs::Error;
-pub(crate) use switchyard_inputs::open::{HEAD_BYTES, json_in, name_of, rest_of};
+pub(crate) use switchyard_inputs::open::{json_in, name_of};
 
 use crate::failure::Failure;
 use crate::session;
 
 /// Reads a data file that isn't a table.
-pub(crate) fn bytes_of(path: &Path) -> Result<Vec<u8>, Failure> {
-    Ok(session::new().bytes_of(path)?)
-}
-
-/// Reads a trace or another table.
-pub(crate) fn table_of(path: &Path) -> Result<Vec<u8>, Failure> {
-    Ok(session::new().table_of(path)?)
-}
-
-/// Opens a file that may be a trace. Parquet, xlsx and JSON records come as CSV.
-pub(crate) fn reader_of(path: &Path) -> Result<Box<dyn BufRead>, Failure> {
-    Ok(session::new().reader_of(path)?)
+pub(crate) fn data_of(path: &Path) -> Result<String, Failure> {
+    Ok(session::new().data_of(path)?)
 }
 
 /// Reads a configuration file as text.

@@ -70,7 +70,6 @@ impl LiveFigure {
     /// The figure of a link or a lab.
     pub fn shared(attributes: &str, lab_file: Option<String>) -> Result<LiveFigure, JsError> {
         let attributes: Attributes = serde_json::from_str(attributes)?;
-        let lab_file = lab_file.map(String::into_bytes);
         Ok(LiveFigure {
             figure: Box::new(Figure::shared(&attributes, lab_file.as_deref())?),
             changes: Changes::default(),

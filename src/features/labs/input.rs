@@ -44,22 +44,20 @@ pub(super) fn take_input(
         labs.receive(&path, bytes);
         redraw.wake();
     }
-    for DroppedLab(InputFile { name, bytes, .. }) in dropped.read() {
-        if !Incident::is_incident(bytes) {
-            labs.begin(name, Lab::read(bytes).map(Arc::new), true);
-            redraw.wake();
-            continue;
+    for file in dropped.read() {
+        match file {
+            DroppedLab::Lab(name, text) => labs.begin(name, Lab::read(text).map(Arc::new), true),
+            DroppedLab::Incident(name, text) => match Incident::read(text) {
+                Ok(incident) => {
+                    open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number(&browser)));
+                }
+                Err(problem) => {
+                    labs.show_list();
+                    labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
+                }
+            },
         }
-        match Incident::read(bytes) {
-            Ok(incident) => {
-                open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number(&browser)));
-            }
-            Err(problem) => {
-                labs.show_list();
-                labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
-                redraw.wake();
-            }
-        }
+        redraw.wake();
     }
     let labs = &mut *labs;
     for message in messages.read() {

@@ -36,7 +36,10 @@ const GLOSSARY: &str = "labs/glossary.json";
 
 /// A dropped file that is meant as a lab or an incident.
 #[derive(Message)]
-pub(crate) struct DroppedLab(pub(crate) InputFile);
+pub(crate) enum DroppedLab {
+    Lab(Arc<str>, String),
+    Incident(Arc<str>, String),
+}
 
 /// The systems that move a lab on.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -262,7 +265,8 @@ impl Labs {
 
     fn receive(&mut self, path: &str, bytes: Download) {
         if self.link_path.take_if(|wanted| wanted == path).is_some() {
-            self.for_link = Some(bytes.and_then(|bytes| Ok(Arc::new(Lab::read(&bytes)?))));
+            self.for_link =
+                Some(bytes.and_then(|bytes| Ok(Arc::new(Lab::read(&String::from_utf8_lossy(&bytes))?))));
             return;
         }
         let bytes = bytes.map_err(|error| error.message);
@@ -283,7 +287,11 @@ impl Labs {
         } else if let Some(name) =
             self.wanted.take_if(|name| LabList::path_of(name).is_ok_and(|own| own == path))
         {
-            self.begin(&name, bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new), false);
+            self.begin(
+                &name,
+                bytes.and_then(|bytes| Lab::read(&String::from_utf8_lossy(&bytes))).map(Arc::new),
+                false,
+            );
         }
     }
 

@@ -48,9 +48,21 @@ export async function listUploads(files, unzip = listZip) {
   return entries;
 }
 
+/**
+ * Unlike `Blob.text()`, a `FileReader` follows the byte order mark of UTF-16.
+ * @param {Blob} file
+ * @returns {Promise<string>}
+ */
+function textOf(file) {
+  return new Promise((resolve, reject) => {
+    const reader = Object.assign(new FileReader(), { onload: () => resolve(String(reader.result)), onerror: reject });
+    reader.readAsText(file);
+  });
+}
+
 /** Whether dropped files are for the class page. So is a lone zip that can't be read, since that page says why. @param {Named[]} files */
 export async function hasHandIn(files) {
-  const isOne = async (/** @type {Blob} */ file) => /data-switchyard-hand-in|BEGIN-SWITCHYARD-SUBMISSION/.test((await file.slice(0, HEAD_BYTES).text()).replaceAll('\0', ''));
+  const isOne = async (/** @type {Blob} */ file) => /data-switchyard-hand-in|BEGIN-SWITCHYARD-SUBMISSION/.test(await textOf(file.slice(0, HEAD_BYTES)));
   for (const { file } of files) if (await isOne(file).catch(() => false)) return true;
   const entries = await listUploads(files.filter(isZip)).catch(() => undefined);
   if (!entries || entries[0]?.name === files[0].name) return files.length === 1;

@@ -8,7 +8,7 @@ use switchyard_inputs::{Error, Session, open, refuse};
 use switchyard_model::{FleetSpec, Shape};
 pub use switchyard_settings::job_changes::AMPLE_MEMORY_MIB;
 use switchyard_site::read_fleet_yaml;
-use switchyard_workload::{Workload, guess_fleet};
+use switchyard_workload::{FileKind, Workload, classify, guess_fleet};
 
 /// The name of the page's built-in cluster.
 pub const YARD: &str = "yard";
@@ -48,10 +48,10 @@ pub fn named(name: &Path, session: &Session) -> Result<FleetSpec, Error> {
     }
     let (file, text) = (open::name_of(name), session.text_of(name)?);
     let ends_in = |ending| name.extension().is_some_and(|own| own.eq_ignore_ascii_case(ending));
-    if text.contains("nodeClasses") || ends_in("yaml") || ends_in("yml") {
+    if classify(&file, &text) == Ok(FileKind::FleetYaml) || ends_in("yaml") || ends_in("yml") {
         return Ok(read_fleet_yaml(&file, &text)?);
     }
-    open::json_in(&file, text.as_bytes())
+    open::json_in(&file, &text)
 }
 
 /// The number of CPUs that the workload declares, or else the number estimated from its jobs.

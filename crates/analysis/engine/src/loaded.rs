@@ -6,7 +6,7 @@ use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{Fleet, SimTime};
 use switchyard_sim::{Environment, LateStart, Scenario, World};
-use switchyard_workload::{Keep, Workload, WriteFormat, read_keeping, write};
+use switchyard_workload::{Keep, Workload, WriteFormat, read_text, write};
 
 use crate::prepared::{Prepared, with_legacy_environment};
 use crate::run_source::{JobSource, RunSource};
@@ -42,12 +42,19 @@ impl RunSource {
     }
 
     fn generated_world(&self) -> Result<World, Error> {
-        Ok(World::from_scenario(&self.scenario, self.named_jobs()?).map_err(invalid)?.0)
+        Ok(World::from_scenario(&self.scenario, self.generated_jobs()?).map_err(invalid)?.0)
+    }
+
+    /// A lab's jobs, and its scenario with the site that their table may contain.
+    fn read_inline(&self, table: &InputFile) -> Result<(Workload, Scenario), Error> {
+        let text = str::from_utf8(&table.bytes).map_err(invalid)?;
+        let (trace, report) = read_text(&table.name, text, &InputFile::options(), Keep::Columns)?;
+        let scenario = with_legacy_environment(self.scenario.clone(), &table.name, text, report.format)?;
+        Ok((self.for_queues(trace, &report), scenario))
     }
 
     fn lab_contents(&self, table: &InputFile) -> Result<Prepared, Error> {
-        let trace = self.read_trace(table)?;
-        let scenario = with_legacy_environment(self.scenario.clone(), &table.name, &table.bytes)?;
+        let (trace, scenario) = self.read_inline(table)?;
         let (fleet, origin) = (scenario.fleet_for(&trace), trace.origin);
         let input_table = trace.input_table.clone();
         let (Workload { jobs, .. }, report) = scenario.fit(trace, &fleet.build()?).map_err(invalid)?;
@@ -55,21 +62,14 @@ impl RunSource {
         Ok(Prepared { fleet, environment, policy: None, origin, jobs, input_table, live: None, report })
     }
 
-    /// The jobs that the scenario names as a trace, unless they are in a snapshot.
-    pub(crate) fn named_jobs(&self) -> Result<Option<Workload>, Error> {
+    /// The jobs that the scenario names as a trace, unless they are in files.
+    pub(crate) fn generated_jobs(&self) -> Result<Option<Workload>, Error> {
         Ok(match &self.jobs {
-            JobSource::Scenario | JobSource::Snapshot(_) => None,
+            JobSource::Scenario | JobSource::Snapshot(_) | JobSource::File(_) => None,
             JobSource::Yard { nodes } => yard_of(*nodes, self.scenario.seed).1,
             JobSource::Mix => Some(self.mix_jobs()?),
             JobSource::Incident(_, jobs) => Some(jobs.workload()),
-            JobSource::File(file) => Some(self.read_trace(file)?),
         })
-    }
-
-    pub(crate) fn read_trace(&self, file: &InputFile) -> Result<Workload, Error> {
-        let (trace, report) =
-            read_keeping(&file.name, Box::new(&file.bytes[..]), &InputFile::options(), Keep::Columns)?;
-        Ok(self.for_queues(trace, &report))
     }
 
     /// The scenario with the site, initial state and policy that the files describe.
@@ -115,7 +115,17 @@ impl RunSource {
     ///
     /// # Errors
     /// When the scenario doesn't name a trace.
-    pub fn jobs_file(&self) -> Result<String, Error> {
+    pub fn loaded_jobs_file(&self) -> Result<String, Error> {
+        self.jobs_file_from(|| match &self.jobs {
+            JobSource::File(table) if table.is_inline => Ok(Some(self.read_inline(table)?.0)),
+            _ => self.generated_jobs(),
+        })
+    }
+
+    pub(crate) fn jobs_file_from(
+        &self,
+        trace: impl FnOnce() -> Result<Option<Workload>, Error>,
+    ) -> Result<String, Error> {
         let trace = match self.loaded_contents()?.filter(|read| read.environment.is_some()) {
             Some(read) => {
                 let from_origin = read.jobs.first().is_some_and(|job| job.spec.submit == SimTime::ZERO);
@@ -124,7 +134,7 @@ impl RunSource {
                     ..read.workload(&self.scenario.name)
                 }
             }
-            None => self.named_jobs()?.ok_or_else(|| invalid("the scenario already contains its jobs"))?,
+            None => trace()?.ok_or_else(|| invalid("the scenario already contains its jobs"))?,
         };
         jobs_file(&trace)
     }

@@ -11,8 +11,7 @@ use switchyard_model::{FleetSpec, InputTable, Job, SharedSort, SimDuration, SimT
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_site::snapshot::SnapshotOptions;
-use switchyard_text::text_of;
-use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, kind_of};
+use switchyard_workload::{Document, FileKind, Format, Opened, ReadError, Report, Workload};
 
 use crate::replicate::Replicate;
 use crate::run_source::{BrowserClock, RunSource};
@@ -65,7 +64,7 @@ impl Prepared {
         } else {
             let mut scenario = scenario.clone();
             if let Some(file) = source.files().next() {
-                scenario = with_legacy_environment(scenario, &file.name, &file.bytes)?;
+                scenario = with_environment_in(scenario, file)?;
             }
             (trace, report) =
                 scenario.fit(trace, &fleet).map_err(|error| Error::Scenario(error.to_string()))?;
@@ -98,7 +97,10 @@ impl Prepared {
     }
 
     pub fn of_snapshot(files: &[InputFile], clock: Option<BrowserClock>) -> Result<Prepared, Error> {
-        let files: Vec<_> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
+        let files = files
+            .iter()
+            .map(|file| Ok(Document::new(&file.name, file.text()?)))
+            .collect::<Result<Vec<_>, Error>>()?;
         let mut options = SnapshotOptions::default();
         (options.written, options.utc_offset) = clock.unzip();
         let mut live = LiveCluster::read_with(&files, SiteFiles::default(), options)
@@ -153,27 +155,41 @@ impl Prepared {
     }
 }
 
+/// Like [`with_legacy_environment`], for a file that isn't decoded yet.
+pub(crate) fn with_environment_in(scenario: Scenario, file: &InputFile) -> Result<Scenario, ReadError> {
+    match Opened::open(&file.name, &*file.bytes) {
+        Ok(Opened { mut source, kind: Ok(FileKind::Jobs(Format::Json)) }) if takes_jobs_as_is(&scenario) => {
+            with_legacy_environment(scenario, &file.name, &source.whole()?, Some(Format::Json))
+        }
+        _ => Ok(scenario),
+    }
+}
+
+fn takes_jobs_as_is(scenario: &Scenario) -> bool {
+    scenario.fleet.is_some()
+        && !scenario.has_environment()
+        && matches!(scenario.workload, WorkloadSource::Trace { as_is: true, .. })
+}
+
 /// Earlier versions exported the site and the initial state in the jobs file. This moves them into the scenario, if that has a
 /// fleet, takes the jobs as they are, and has no environment of its own.
 ///
 /// # Errors
 /// When the file's `environment` is invalid.
-pub fn with_legacy_environment(scenario: Scenario, name: &str, bytes: &[u8]) -> Result<Scenario, ReadError> {
+pub fn with_legacy_environment(
+    scenario: Scenario,
+    name: &str,
+    text: &str,
+    format: Option<Format>,
+) -> Result<Scenario, ReadError> {
     #[derive(Deserialize)]
     struct Head {
         environment: Option<Environment>,
     }
-    let as_is = scenario.fleet.is_some()
-        && !scenario.has_environment()
-        && matches!(scenario.workload, WorkloadSource::Trace { as_is: true, .. });
-    if !as_is || !matches!(kind_of(name, bytes), Ok(FileKind::Jobs(Format::Json))) {
+    if !takes_jobs_as_is(&scenario) || format != Some(Format::Json) || !text.contains("\"environment\"") {
         return Ok(scenario);
     }
-    let text = text_of(name, bytes)?;
-    if !text.contains("\"environment\"") {
-        return Ok(scenario);
-    }
-    serde_json::from_str(&text)
+    serde_json::from_str(text)
         .map(|head: Head| Scenario { environment: head.environment.unwrap_or_default(), ..scenario })
         .map_err(|error| ReadError::Unreadable { file: name.to_owned(), problem: error.to_string() })
 }

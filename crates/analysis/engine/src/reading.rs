@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use switchyard_inputs::Error;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::World;
-use switchyard_workload::Workload;
+use switchyard_workload::{Keep, Opened, Workload};
 
 use crate::prepared::Prepared;
 use crate::run_source::{JobSource, RunSource};
@@ -39,10 +40,25 @@ impl RunSource {
     /// # Errors
     /// When a file can't be read.
     pub fn trace(&self) -> Result<Option<Workload>, Error> {
-        if self.is_snapshot() {
-            return Ok(self.contents()?.map(|read| read.workload(&self.scenario.name)));
+        match &self.jobs {
+            JobSource::Snapshot(_) => Ok(self.contents()?.map(|read| read.workload(&self.scenario.name))),
+            JobSource::File(file) => self.read_trace(file).map(Some),
+            _ => self.generated_jobs(),
         }
-        self.named_jobs()
+    }
+
+    /// Like [`loaded_jobs_file`](Self::loaded_jobs_file), but it can also read a trace.
+    ///
+    /// # Errors
+    /// When the scenario doesn't name a trace, or a file can't be read.
+    pub fn jobs_file(&self) -> Result<String, Error> {
+        self.jobs_file_from(|| self.trace())
+    }
+
+    fn read_trace(&self, file: &InputFile) -> Result<Workload, Error> {
+        let (trace, report) =
+            Opened::open(&file.name, &*file.bytes)?.read_jobs(&InputFile::options(), Keep::Columns)?;
+        Ok(self.for_queues(trace, &report))
     }
 
     /// Reads the files, and returns the world at its beginning.

@@ -1,4 +1,4 @@
-//! A scenario file that is dropped on the page: how it is told from a trace, how fast it plays, and what the caption says of it.
+//! A scenario file that is dropped on the page: its limits, how fast it plays, and what the caption says of it.
 
 use std::collections::BTreeSet;
 
@@ -6,12 +6,9 @@ use switchyard_format::grouped;
 use switchyard_inputs::input_file::{InputFile, base_name};
 use switchyard_model::{CollectTree, SharedSort, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World};
-use switchyard_text::{plain_json, text_of};
 
 use crate::run_source::{JobSource, RunSource};
 
-/// Files larger than this are assumed to be traces.
-const MOST_BYTES: usize = 8_000_000;
 /// Creating a world with more jobs than this would freeze the page.
 const MOST_JOBS: u32 = 100_000;
 const MOST_INTERVENTIONS: usize = 5_000;
@@ -19,29 +16,13 @@ const MOST_NODES: u64 = 16_384;
 /// The target for the longest time, in real seconds, that playing a scenario's interventions should take.
 const WATCH_SECS: f64 = 90.0;
 
-/// Parses a scenario file. Returns `None` if the file doesn't look like a scenario.
-pub fn read(file: &str, bytes: &[u8]) -> Option<Result<Scenario, String>> {
-    let text = (bytes.len() <= MOST_BYTES).then(|| decode(bytes))?;
-    let has = |key: &str| text.contains(&format!("\"{key}\""));
-    match Scenario::from_json(&text) {
-        Ok(scenario) => Some(within_limits(scenario)),
-        Err(error) => {
-            let is_trace = ["switchyard-jobs", "profiles", "meta"].into_iter().any(has);
-            let is_meant = ["interventions", "workload", "replicas", "expect", "policy"].into_iter().any(has);
-            (text.trim_start().starts_with('{') && is_meant && !is_trace).then(|| Err(error.to_string()))
-        }
-    }
-    .map(|read| read.map_err(|why| format!("{file}: {why}")))
-}
-
-/// Decodes the file as plain JSON. Returns an empty string for binary or compressed files, which are traces
-/// and could be any size.
-pub fn decode(bytes: &[u8]) -> String {
-    if bytes.starts_with(b"\x1f\x8b") {
-        return String::new();
-    }
-    let text = text_of("", bytes).unwrap_or_default();
-    if text.contains('{') { plain_json(&text).into_owned() } else { text }
+/// Parses a scenario file.
+///
+/// # Errors
+/// When it is invalid, or too large for the page.
+pub fn read(file: &str, text: &str) -> Result<Scenario, String> {
+    let scenario = Scenario::from_json(text).map_err(|error| error.to_string());
+    scenario.and_then(within_limits).map_err(|why| format!("{file}: {why}"))
 }
 
 fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
@@ -102,16 +83,7 @@ mod tests {
     use super::*;
 
     fn with(rest: &str) -> Result<Scenario, String> {
-        read("a.json", format!(r#"{{"version": 1, "name": "Größe", {rest}}}"#).as_bytes()).unwrap()
-    }
-
-    #[test]
-    fn a_scenario_is_the_same_however_it_was_saved() {
-        let text = "\u{feff}{\"version\": 1,\r\n\"name\": \"Größe\"}";
-        let utf16 = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<_>>();
-        for bytes in [text.into(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
-            assert_eq!(read("a.txt", &bytes).unwrap(), with(r#""seed": 0"#));
-        }
+        read("a.json", &format!(r#"{{"version": 1, "name": "Größe", {rest}}}"#))
     }
 
     #[test]
@@ -120,13 +92,6 @@ mod tests {
             with(r#""interventions": [{"at": "500 ms", "do": "heal"}, {"at": "1 s", "do": "heal"}]"#)
                 .unwrap();
         assert_eq!(speed(&scenario), Some(0.3));
-    }
-
-    #[test]
-    fn traces_are_not_read_as_scenarios() {
-        for trace in ["id,\"workload\"\n1,2", r#"{"jobs": [], "profiles": {"workload": {}}}"#, ""] {
-            assert_eq!(read("a.json", trace.as_bytes()), None);
-        }
     }
 
     #[test]

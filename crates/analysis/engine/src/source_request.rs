@@ -12,7 +12,7 @@ use switchyard_settings::{Effect, Group, PolicySpec, RunSpec, Variant, table};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::{Recipe, Workload};
 
-use crate::prepared::with_legacy_environment;
+use crate::prepared::with_environment_in;
 use crate::replicate::Replicate;
 use crate::resolve::{Inputs, Parsed, SiteBuilder, Trace, conditions_of};
 use crate::run_source::{JobSource, RunSource};
@@ -92,7 +92,7 @@ impl RunSource {
         let scenario = match &self.jobs {
             JobSource::Snapshot(_) => self.clone().prepared()?.full_scenario()?,
             JobSource::File(file) if self.planned.is_none() && self.site.is_none() => {
-                with_legacy_environment(self.scenario.clone(), &file.name, &file.bytes)?
+                with_environment_in(self.scenario.clone(), file)?
             }
             _ => self.scenario.clone(),
         };

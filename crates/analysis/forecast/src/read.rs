@@ -12,9 +12,11 @@ use switchyard_settings::OF_CONF;
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_site::kubernetes::refusal_of_printed;
 use switchyard_site::slurm_conf::{NodeChoice, TopologyConf};
-use switchyard_site::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
-use switchyard_text::text_of;
-use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload, kind_of};
+use switchyard_site::snapshot::{ClusterSnapshot, SnapshotOptions};
+use switchyard_text::{invalid_note, text_of};
+use switchyard_workload::{
+    Document, FileKind, Keep, ReadError, ReadOptions, SkipReason, Workload, read_text,
+};
 
 use super::backtest::JobLog;
 use super::evidence::Evidence;
@@ -23,8 +25,6 @@ use super::slurm::{Accounting, SlurmFiles, outages};
 use super::words::counted;
 use super::{ForecastError, LiveCluster, Reported, kubernetes, order, unseen_limits};
 
-/// The number of leading bytes used to detect a file's kind.
-const HEAD_BYTES: usize = 1 << 18;
 /// The name of the policy for pods.
 pub(super) const KUBERNETES: &str = "kubernetes";
 
@@ -32,35 +32,40 @@ impl LiveCluster {
     /// Reads files in any order: a snapshot or its parts, a `slurm.conf` with its related files, and job
     /// histories.
     pub fn read(files: &[(&str, &[u8])]) -> Result<Self, ForecastError> {
-        Self::read_with(files, SiteFiles::default(), SnapshotOptions::default())
+        let decode = |&(name, bytes): &(&str, &[u8])| {
+            Ok(Document::new(name, text_of(name, bytes).map_err(ForecastError::of)?))
+        };
+        Self::read_with(
+            &files.iter().map(decode).collect::<Result<Vec<_>, _>>()?,
+            SiteFiles::default(),
+            SnapshotOptions::default(),
+        )
     }
 
     /// Like `read`, but the configuration in `given` takes precedence over any in `files`.
     pub fn read_with(
-        files: &[(&str, &[u8])],
+        files: &[Document],
         given: SiteFiles,
         mut options: SnapshotOptions,
     ) -> Result<Self, ForecastError> {
         let (mut parts, mut others, mut history) = (Vec::new(), Vec::new(), History::default());
-        for &(name, bytes) in files {
-            // A history may be large, so decode only its start. A compressed file has to be decoded in full.
-            let head =
-                text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).or_else(|_| text_of(name, bytes));
-            if let Some(refusal) = head.as_ref().ok().and_then(|head| refusal_of_printed(name, head)) {
-                return Err(ForecastError(refusal));
-            }
-            let is_part = head.is_ok_and(|head| part_of(&head).is_some());
-            if !is_part && matches!(kind_of(name, bytes), Ok(FileKind::Jobs(_))) {
-                history.add(name, bytes).map_err(ForecastError::of)?;
-                history.accounting.add(str::from_utf8(bytes).unwrap_or_default());
-            } else {
-                let texts = if is_part { &mut parts } else { &mut others };
-                texts.push((name.to_owned(), text_of(name, bytes).map_err(ForecastError::of)?));
+        for file @ Document { name, text, kind } in files {
+            history.notes.extend(invalid_note(name, text));
+            match kind {
+                Ok(FileKind::KubectlText(what)) => {
+                    return Err(ForecastError(refusal_of_printed(name, what, text)));
+                }
+                Ok(FileKind::Jobs(_)) => {
+                    history.add(name, text).map_err(ForecastError::of)?;
+                    history.accounting.add(text);
+                }
+                _ if file.is_snapshot() => parts.push((&**name, &**text)),
+                _ => others.push(file),
             }
         }
-        let names: Vec<String> = files.iter().map(|file| file.0.to_owned()).collect();
+        let names: Vec<String> = files.iter().map(|file| file.name.clone()).collect();
         let Some((name, _)) = parts.first() else {
-            if let Some(problem) = others.iter().find_map(|(name, text)| unknown_header(name, text)) {
+            if let Some(problem) = others.iter().find_map(|file| why_no_snapshot(file)) {
                 return Err(problem);
             }
             return Err(ForecastError(format!(
@@ -69,14 +74,14 @@ impl LiveCluster {
                 names.join(", ")
             )));
         };
-        let mut site_files = borrowed(&others);
+        let mut site_files = others.iter().map(|file| (&*file.name, &*file.text)).collect::<Vec<_>>();
         let mut own = SiteFiles::read(&site_files).map_err(ForecastError::of)?;
-        let is_topology = |(name, text): &&(String, String)| {
-            matches!(kind_of(name, text.as_bytes()), Ok(FileKind::TopologyConf))
-        };
         // As in Slurm, a `topology.yaml` takes precedence.
-        let topology = others.iter().filter(is_topology).max_by_key(|(name, _)| !name.ends_with(".conf"));
-        if let Some((name, text)) = topology.filter(|_| given.conf.is_none() && own.conf.is_none()) {
+        let topology = others.iter().filter(|file| file.kind == Ok(FileKind::TopologyConf));
+        let topology = topology.max_by_key(|file| !file.name.ends_with(".conf"));
+        if let Some(Document { name, text, .. }) =
+            topology.filter(|_| given.conf.is_none() && own.conf.is_none())
+        {
             let mut no_includes = |_: &str| Err("add the slurm.conf that it belongs to".to_owned());
             options.topology =
                 Some(TopologyConf::read(name, text, &mut no_includes).map_err(ForecastError::of)?);
@@ -89,8 +94,8 @@ impl LiveCluster {
             options.site = Some(conf.site(&fleet.build().map_err(ForecastError::of)?).0);
         }
         options.conf.clone_from(&conf.conf);
-        let snapshot = ClusterSnapshot::read_with(&borrowed(&parts), conf.fleet.as_ref(), &options)
-            .map_err(ForecastError::of)?;
+        let snapshot =
+            ClusterSnapshot::read_with(&parts, conf.fleet.as_ref(), &options).map_err(ForecastError::of)?;
         if conf.conf.is_none() {
             conf =
                 over(conf, SiteFiles::read(&borrowed(&snapshot.configuration)).map_err(ForecastError::of)?);
@@ -104,7 +109,7 @@ impl LiveCluster {
                     "The job history in the snapshot is ignored because a separate history was provided."
                         .to_owned(),
                 );
-            } else if let Err(error) = history.add(name, text.as_bytes()) {
+            } else if let Err(error) = history.add(name, text) {
                 history.notes.push(format!("The job history in the snapshot is ignored: {error}."));
             }
         }
@@ -193,8 +198,11 @@ fn drop_unmatched_selectors(jobs: &mut [Job], fleet: &Fleet) {
     }
 }
 
-/// The error for a table of jobs whose header isn't that of a queue.
-fn unknown_header(name: &str, text: &str) -> Option<ForecastError> {
+/// What a file is instead of a snapshot, if that is known.
+fn why_no_snapshot(Document { name, text, kind }: &Document) -> Option<ForecastError> {
+    if let Err(error @ (ReadError::OtherKind { .. } | ReadError::Empty { .. })) = kind {
+        return Some(ForecastError(format!("no snapshot found: {error}")));
+    }
     let (number, line) = (1..).zip(text.lines()).find(|(_, line)| line.contains("JOBID"))?;
     let found = line.split_whitespace().collect::<Vec<_>>().join(" ").replace(char::is_control, "");
     Some(ForecastError(format!(
@@ -270,10 +278,10 @@ struct History {
 }
 
 impl History {
-    fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), ReadError> {
+    fn add(&mut self, name: &str, text: &str) -> Result<(), ReadError> {
         // A runtime so far says nothing about how long jobs run.
         let options = ReadOptions { skip_damaged: true, keep_running: false, ..ReadOptions::default() };
-        let (workload, report) = switchyard_workload::read(name, bytes, &options)?;
+        let (workload, report) = read_text(name, text, &options, Keep::Nothing)?;
         let is_no_ended_job =
             |why| matches!(why, SkipReason::Step | SkipReason::NotEnded | SkipReason::CancelledBeforeStart);
         for (why, entry) in report.skipped.iter().filter(|(why, _)| !is_no_ended_job(*why)) {

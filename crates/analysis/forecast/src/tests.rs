@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_site::snapshot::SnapshotOptions;
+use switchyard_workload::Document;
 
 use super::ChangeKind::{Cancel, Drain, Hold, Limit, Move, Policy, Resume};
 use super::*;
@@ -36,8 +37,9 @@ fn cluster(waiting: &[String], used: Option<u32>) -> Arc<LiveCluster> {
         "JobID|User|Submit|Start|ElapsedRaw|Timelimit|NNodes|NCPUS|State\n".to_owned()
             + &ended(used).collect::<String>()
     });
-    let mut files = vec![("slurm.conf", CONF.as_bytes()), ("queue.txt", queue.as_bytes())];
-    files.extend(history.as_ref().map(|text| ("sacct.txt", text.as_bytes())));
+    let mut files =
+        vec![Document::new("slurm.conf", CONF.to_owned()), Document::new("queue.txt", queue.to_owned())];
+    files.extend(history.map(|text| Document::new("sacct.txt", text)));
     let options = SnapshotOptions { utc_offset: Some(3_600), ..SnapshotOptions::default() };
     Arc::new(LiveCluster::read_with(&files, SiteFiles::default(), options).unwrap())
 }

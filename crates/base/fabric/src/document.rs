@@ -40,7 +40,6 @@ pub(crate) fn excerpt(value: impl Display) -> String {
 
 /// Parses JSON text. `NaN` and `1e999` are syntax errors, so the message names the key before the error.
 pub(crate) fn parse_json(text: &str) -> Result<Value, String> {
-    let text = text.trim_start_matches('\u{feff}');
     serde_json::from_str(text).map_err(|error| {
         let lines: usize =
             text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();

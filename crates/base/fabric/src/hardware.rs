@@ -179,7 +179,6 @@ impl FromStr for Hardware {
 
     /// Reads the name of a preset, or the text of a hardware file.
     fn from_str(text: &str) -> Result<Hardware, HardwareError> {
-        let text = text.trim_start_matches('\u{feff}');
         if text.trim_start().starts_with(['{', '[', '"']) { Self::from_json(text) } else { Self::named(text) }
     }
 }

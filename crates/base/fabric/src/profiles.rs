@@ -265,7 +265,6 @@ impl FromStr for Profiles {
 
     /// Reads the text form, or JSON.
     fn from_str(text: &str) -> Result<Profiles, ProfilesError> {
-        let text = text.trim_start_matches('\u{feff}');
         if text.trim_start().starts_with(['[', '{', '"']) {
             Self::from_value(&document::parse_json(text).map_err(ProfilesError::Syntax)?)
         } else {

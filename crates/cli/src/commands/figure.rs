@@ -112,9 +112,9 @@ fn draw(args: &FigureArgs, id: &str, attributes: &Attributes) -> Result<String, 
     Ok(still(&mut *figure, at, args.width, theme))
 }
 
-fn lab_file(path: Option<&Path>, name: &str) -> Result<Vec<u8>, Failure> {
+fn lab_file(path: Option<&Path>, name: &str) -> Result<String, Failure> {
     path.map_or_else(
         || refuse!("this figure shows a lab; pass labs/{name}.json from the site with --lab"),
-        open::bytes_of,
+        open::text_of,
     )
 }

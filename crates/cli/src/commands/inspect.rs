@@ -3,19 +3,19 @@
 mod dump;
 mod hardware;
 
-use std::io::{BufRead, Cursor, Read as _};
 use std::path::PathBuf;
 
 use switchyard_engine::fleet;
 use switchyard_fabric::HardwareError;
 use switchyard_inputs::options::{FormatArgs, SlurmArgs};
-use switchyard_inputs::{conf, load};
+use switchyard_inputs::{Session, conf, load};
 use switchyard_model::{FleetSpec, PodNode, PodRecord};
 use switchyard_site::read_fleet_yaml;
 use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
-use switchyard_workload::downtime::{Downtime, Table};
+use switchyard_site::snapshot::Part;
+use switchyard_workload::downtime::Downtime;
 use switchyard_workload::openb::{self, TableReport};
-use switchyard_workload::{FileKind, Profile, Report, Workload, kind_of};
+use switchyard_workload::{FileKind, Keep, Opened, Profile, Report, Workload};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -66,72 +66,61 @@ pub(crate) fn run(args: &InspectArgs) -> Result<Exit, Failure> {
     if is_bare_word && (args.hardware.is_given() || hardware::resembles_preset(&name)) {
         return Err(Failure::Question(HardwareError::UnknownPreset(name).to_string()));
     }
-    let mut input = open::reader_of(&args.file)?;
-    let failed = |source| switchyard_inputs::Error::Open { path: args.file.clone(), source };
-    let mut head = Vec::new();
-    (&mut input).take(open::HEAD_BYTES).read_to_end(&mut head).map_err(failed)?;
-    let page = if args.hardware.is_given() || hardware::looks_like_hardware(&name, &head) {
-        let bytes = open::rest_of(&args.file, Cursor::new(head).chain(input))?;
-        args.hardware.page(&hardware::read(&name, &bytes)?, args.json)?
-    } else if args.format.from.is_none() && switchyard_workload::kubernetes::is_dump(&head) {
-        dump::page(&name, Box::new(Cursor::new(head).chain(input)), args.json)?
-    } else if args.json {
-        inspect_json::page(&name, &find(args, &name, head, input)?)?
-    } else {
-        inspect_page::page(&name, &find(args, &name, head, input)?)?
+    let session = crate::session::new();
+    let mut file = session.open(&args.file)?;
+    let page = match file.kind {
+        _ if args.hardware.is_given() || file.kind == Ok(FileKind::Hardware) => {
+            args.hardware.page(&hardware::read(&name, &session.rest_of(&mut file.source)?)?, args.json)?
+        }
+        Ok(FileKind::Snapshot(Part::Kubernetes)) if args.format.from.is_none() => {
+            let page = dump::page(&mut file.source, args.json)?;
+            session.report_invalid_bytes(&file.source);
+            page
+        }
+        _ if args.json => inspect_json::page(&name, &find(args, file, &session)?)?,
+        _ => inspect_page::page(&name, &find(args, file, &session)?)?,
     };
     show::result(&page)?;
     Ok(Exit::Ok)
 }
 
-/// Reads a file whose `head` has been taken from `input` already.
-fn find(args: &InspectArgs, name: &str, head: Vec<u8>, input: Box<dyn BufRead>) -> Result<Found, Failure> {
-    let told = args.format.from.is_some() || args.format.columns.is_some() || args.format.delimiter.is_some();
-    if !told && Table::of(&head).is_some() {
-        let bytes = open::rest_of(&args.file, Cursor::new(head).chain(input))?;
-        return Ok(Found::Downtime(Downtime::read(name, &bytes)?));
-    }
-    let kind = if told { None } else { Some(kind_of(name, &head)?) };
-    let mut input = Cursor::new(head).chain(input);
-    let mut all = || open::rest_of(&args.file, &mut input);
-    let text = |bytes: Vec<u8>| switchyard_text::text_of(name, &bytes);
-    Ok(match kind {
-        None | Some(FileKind::Jobs(_)) => jobs(args, name, Box::new(input))?,
+fn find(args: &InspectArgs, mut file: Opened<'_>, session: &Session) -> Result<Found, Failure> {
+    let is_told =
+        args.format.from.is_some() || args.format.columns.is_some() || args.format.delimiter.is_some();
+    let (path, name) = (&args.file, &file.name().to_owned());
+    let source = &mut file.source;
+    Ok(match file.kind.as_ref().ok().filter(|_| !is_told) {
+        Some(FileKind::Downtime(_)) => Found::Downtime(Downtime::read(name, &session.rest_of(source)?)?),
         Some(FileKind::Pods) => {
-            let (pods, report) = openb::read_pods(name, &all()?)?;
+            let (pods, report) = openb::read_pods(name, &source.whole()?)?;
             Found::Pods(pods, report)
         }
         Some(FileKind::PodNodes) => {
-            let (nodes, report) = openb::read_nodes(name, &all()?)?;
+            let (nodes, report) = openb::read_nodes(name, &source.whole()?)?;
             Found::PodNodes(nodes, report)
         }
         Some(FileKind::FleetYaml) => Found::Fleet {
-            spec: read_fleet_yaml(name, &text(all()?)?)?,
+            spec: read_fleet_yaml(name, &session.rest_of(source)?)?,
             format: "cluster description (YAML)",
         },
-        Some(FileKind::FleetJson) => {
-            Found::Fleet { spec: open::json_in(name, &all()?)?, format: "cluster description (JSON)" }
+        Some(FileKind::FleetJson) => Found::Fleet {
+            spec: open::json_in(name, &session.rest_of(source)?)?,
+            format: "cluster description (JSON)",
+        },
+        Some(FileKind::SlurmConf | FileKind::PrintedConf(_)) => {
+            let text = session.rest_of(source)?;
+            Found::SlurmConf(Box::new(conf::of_text(path, &text, &SlurmArgs::default(), session)?))
         }
-        Some(FileKind::SlurmConf) => {
-            let beside = SlurmArgs::default();
-            Found::SlurmConf(Box::new(conf::of_text(
-                &args.file,
-                &text(all()?)?,
-                &beside,
-                &crate::session::new(),
-            )?))
-        }
-        Some(FileKind::TopologyConf) => {
-            Found::TopologyConf(conf::topology_of_text(&args.file, &text(all()?)?, &crate::session::new())?)
+        Some(FileKind::TopologyConf | FileKind::PrintedTopology) => {
+            Found::TopologyConf(conf::topology_of_text(path, &session.rest_of(source)?, session)?)
         }
         Some(FileKind::GresConf) => {
-            Found::GresConf(conf::gres_of_text(&args.file, &text(all()?)?, &crate::session::new())?)
+            Found::GresConf(conf::gres_of_text(path, &session.rest_of(source)?, session)?)
+        }
+        _ => {
+            let (workload, report) = load::read(file, &args.format, Keep::Nothing)?;
+            let profile = Profile::of(&workload, fleet::procs_of(&workload));
+            Found::Jobs { workload: Box::new(workload), report: Box::new(report), profile: Box::new(profile) }
         }
     })
-}
-
-fn jobs(args: &InspectArgs, name: &str, input: Box<dyn BufRead>) -> Result<Found, Failure> {
-    let (workload, report) = load::read(name, input, &args.format)?;
-    let profile = Profile::of(&workload, fleet::procs_of(&workload));
-    Ok(Found::Jobs { workload: Box::new(workload), report: Box::new(report), profile: Box::new(profile) })
 }

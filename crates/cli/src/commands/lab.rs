@@ -2,11 +2,12 @@
 
 use std::path::PathBuf;
 
+use switchyard_workload::FileKind;
+
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
-use crate::hand_ins;
 use crate::lesson::{self, LessonArgs};
-use crate::open;
+use crate::{hand_ins, open};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -55,12 +56,14 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
             "give one lab file or any number of submissions; to compare schedulers, use `switchyard compare`"
         );
     };
-    let file = crate::session::new().open(path)?;
-    if !args.lesson.is_asked_for() && !lesson::is_one(&file.head) {
+    let session = crate::session::new();
+    let mut file = session.open(path)?;
+    if !args.lesson.is_asked_for() && file.kind != Ok(FileKind::Lab) {
         return Err(Failure::in_file(
-            &file.name,
+            file.name(),
             "it is neither a lab nor a submission. To compare schedulers on jobs or pods, use `switchyard compare`. A table of results is plain CSV, which any spreadsheet opens".to_owned(),
         ));
     }
-    lesson::run(&args.lesson, &file.name, &open::rest_of(&file.path, file.reader)?)
+    let text = session.rest_of(&mut file.source)?;
+    lesson::run(&args.lesson, file.name(), &text)
 }

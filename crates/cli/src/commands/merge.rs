@@ -42,10 +42,7 @@ pub(crate) fn run(args: &MergeArgs) -> Result<Exit, Failure> {
     let output = Output::or_stdout(args.output.as_deref(), Kind::Sweep)?;
     let mut merged = Merged::default();
     for path in &files {
-        let bytes = open::bytes_of(path)?;
-        let text = String::from_utf8(bytes)
-            .map_err(|_| TableError::NoShard { path: path.clone(), problem: "it is not a text file" })?;
-        merged.take(path, &text)?;
+        merged.take(path, &open::data_of(path)?)?;
     }
     merged.check()?;
     let header = merged.first.as_ref().map_or("", |(_, header)| header);

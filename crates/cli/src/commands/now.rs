@@ -157,7 +157,9 @@ fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {
     }
     let session = session::new();
     let files = match &args.files[..] {
-        [] if args.example => vec![(builtin::SNAPSHOT.name.to_owned(), builtin::SNAPSHOT.text.into())],
+        [] if args.example => {
+            vec![switchyard_workload::Document::new(builtin::SNAPSHOT.name, builtin::SNAPSHOT.text.into())]
+        }
         [] => snapshot::files_at(&[PathBuf::from("-")], &session)?,
         paths => snapshot::files_at(paths, &session)?,
     };

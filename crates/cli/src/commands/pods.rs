@@ -123,13 +123,13 @@ pub(crate) fn run(args: &PodsArgs) -> Result<Exit, Failure> {
     let name = open::name_of(&args.nodes);
     let nodes = load::reported(
         &name,
-        openb::read_nodes(&name, &open::table_of(&args.nodes)?)?,
+        openb::read_nodes(&name, &crate::session::new().open(&args.nodes)?.source.whole()?)?,
         &mut crate::session::new(),
     );
     let name = open::name_of(&args.pods);
     let original = load::reported(
         &name,
-        openb::read_pods(&name, &open::table_of(&args.pods)?)?,
+        openb::read_pods(&name, &crate::session::new().open(&args.pods)?.source.whole()?)?,
         &mut crate::session::new(),
     );
 

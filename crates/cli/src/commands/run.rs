@@ -11,6 +11,7 @@ use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{Policy, ReplayError, Waiting};
 use switchyard_settings::duration;
 use switchyard_sim::{Op, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_workload::{FileKind, Format, classify};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -80,13 +81,13 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let spec = args.settings.spec_for(args.scenario.as_deref())?;
     let path = args.scenario.as_deref().unwrap_or(Path::new(builtin::SCENARIO.name));
     let file = open::name_of(path);
-    let text = if args.example {
-        builtin::SCENARIO.text.to_owned()
-    } else {
-        switchyard_text::text_of(&file, &open::bytes_of(path)?)?
-    };
+    let text = if args.example { builtin::SCENARIO.text.to_owned() } else { open::data_of(path)? };
     let refused = |source: ScenarioError| Failure::invalid(path, &source);
-    let mut scenario = Scenario::from_json(&text).map_err(refused)?;
+    let mut scenario = Scenario::from_json(&text).map_err(|error| match classify(&file, &text) {
+        // Any unknown JSON object is tried as a Batsim workload.
+        Ok(FileKind::Scenario | FileKind::Jobs(Format::Batsim)) | Err(_) => refused(error),
+        Ok(other) => other.misplaced(&file).into(),
+    })?;
     if let Some((1, problem)) = switchyard_sim::ambiguous_node(&text) {
         show::say(&format!("{file}: {problem}. A version 1 file has the second meaning."));
     }

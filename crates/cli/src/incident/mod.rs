@@ -37,7 +37,7 @@ pub(crate) fn catalog(args: &FolderArgs) -> Result<Catalog, Failure> {
         return Ok(catalog);
     };
     for file in files_in(path)? {
-        catalog.add(&open::name_of(&file), open::text_of(&file)?.as_bytes()).map_err(Failure::Incident)?;
+        catalog.add(&open::name_of(&file), &open::text_of(&file)?).map_err(Failure::Incident)?;
     }
     if catalog.all().is_empty() {
         return Err(Failure::Incident(format!("{} contains no incident files (*.json)", path.display())));

@@ -53,9 +53,7 @@ pub use replays::Replays;
 pub use roster::Column;
 pub use rubric::{Rubric, fingerprint};
 pub use score::{GradedStep, Kind, Standing};
-pub use submission::{
-    Author, HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link,
-};
+pub use submission::{Author, HandIn, MOST_BYTES, Solution, Work, work_in_link, work_link};
 
 /// Said wherever submissions are written or checked.
 pub const DISCLAIMER: &str =

@@ -57,7 +57,8 @@ fn table(bytes: &[u8]) -> Result<(Vec<String>, Vec<Vec<String>>), String> {
             MOST_BYTES >> 20
         ));
     }
-    let text = text_of("the roster", bytes).map_err(|_| "The roster must be a CSV file.")?;
+    let text = text_of("the roster", bytes).map_err(|_| "The roster must be a CSV file in UTF-8.")?;
+    crate::submission::check_utf8("roster", &text)?;
     // A spreadsheet may have put `sep=;`, a title or empty rows above the header.
     let is_title =
         |line: &&str| !line.trim_matches([',', ';', '\t', '\n', '"', ' ']).contains([',', ';', '\t']);

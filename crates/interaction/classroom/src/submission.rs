@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 use switchyard_inputs::input_file::checksum;
 use switchyard_link::{LinkError, pack, unpack};
-use switchyard_text::text_of;
+use switchyard_text::{InvalidLines, text_of};
+use switchyard_workload::{FileKind, SUBMISSION_PAGE_MARK, classify};
 
 use crate::assignment::{MOST_LABS, VERSION, check_name, first_version, is_first_version};
 use crate::class::folded;
@@ -11,8 +12,6 @@ use crate::replays::{Replayed, Replays};
 use crate::{pasted, report};
 
 pub const MOST_BYTES: usize = 4 << 20;
-/// How much of a file [`is_hand_in`] looks at. A course site puts its own markup before a pasted submission.
-pub const HEAD_BYTES: usize = 16 << 10;
 const MOST_ATTEMPTS: usize = 50;
 const HEAD: &str = "<!doctype html>\n<html lang=\"en\" data-switchyard-hand-in=\"";
 const DATA: &str = "<script type=\"application/json\">";
@@ -73,11 +72,14 @@ pub struct Solution {
     pub missed: bool,
 }
 
-/// Whether a file begins like a submission, in UTF-8 or UTF-16.
-pub fn is_hand_in(head: &[u8]) -> bool {
-    let text: Vec<u8> = head.iter().take(HEAD_BYTES).copied().filter(|byte| *byte != 0).collect();
-    let text = String::from_utf8_lossy(&text);
-    text.contains("data-switchyard-hand-in") || text.contains(pasted::BEGIN)
+/// Refuses a text that had invalid bytes, because two students' names could have become one.
+pub(crate) fn check_utf8(noun: &str, text: &str) -> Result<(), String> {
+    InvalidLines::of(text).map_or(Ok(()), |lines| {
+        Err(format!(
+            "Line {} of the {noun} isn't valid UTF-8, so names may be wrong. Save the {noun} as UTF-8.",
+            lines.first
+        ))
+    })
 }
 
 fn outcomes(replayed: &Replayed) -> Vec<String> {
@@ -129,17 +131,23 @@ impl HandIn {
     /// # Errors
     /// When the file isn't a complete submission.
     pub fn read(bytes: &[u8]) -> Result<(Self, bool), String> {
-        if !is_hand_in(bytes) {
-            return Err("This file isn't a submission.".to_owned());
-        }
         if bytes.len() > MOST_BYTES {
             return Err(format!(
                 "The file is larger than {} MiB, the limit for a submission.",
                 MOST_BYTES >> 20
             ));
         }
-        let text = text_of("the file", bytes).map_err(|error| error.to_string())?;
-        if text.contains(pasted::BEGIN) && !text.contains("data-switchyard-hand-in") {
+        let text =
+            text_of("the file", bytes).ok().filter(|text| classify("", text) == Ok(FileKind::Submission));
+        let text = text.ok_or("This file isn't a submission, or isn't saved as UTF-8.")?;
+        let is_intact = text
+            .split_once(CHECKSUM)
+            .is_some_and(|(page, rest)| rest.trim_end() == format!("{:08x} -->", checksum(page.as_bytes())));
+        // An intact page got its U+FFFD from the lab's own text.
+        if !is_intact {
+            check_utf8("file", &text)?;
+        }
+        if !text.contains(SUBMISSION_PAGE_MARK) {
             // The compressed data has a checksum of its own.
             return Ok((Self::from_json(&pasted::read(&text)?)?, true));
         }
@@ -148,9 +156,6 @@ impl HandIn {
         version.map(check_version).transpose()?;
         let data = text.split_once(DATA).and_then(|(_, rest)| rest.split_once("</script>"));
         let hand_in = Self::from_json(data.ok_or("The file is incomplete.")?.0)?;
-        let is_intact = text
-            .split_once(CHECKSUM)
-            .is_some_and(|(page, rest)| rest.trim_end() == format!("{:08x} -->", checksum(page.as_bytes())));
         Ok((hand_in, is_intact))
     }
 

@@ -34,7 +34,7 @@ impl Figure {
     ///
     /// # Errors
     /// When the link is invalid, needs files, or is too large for a figure.
-    pub fn shared(attributes: &Attributes, lab_file: Option<&[u8]>) -> Result<Figure, FigureError> {
+    pub fn shared(attributes: &Attributes, lab_file: Option<&str>) -> Result<Figure, FigureError> {
         let refuse = |problem: &dyn std::fmt::Display| FigureError::new("state", problem);
         let kind = Kind::read(attributes)?;
         if let Some(name) = DESCRIBING.iter().find(|name| attributes.contains_key(**name)) {

@@ -19,14 +19,14 @@ pub fn text_of(path: &str) -> String {
 }
 
 pub fn lab(name: &str) -> Arc<Lab> {
-    Arc::new(Lab::read(text_of(&format!("traces/labs/{name}.json")).as_bytes()).unwrap())
+    Arc::new(Lab::read(&text_of(&format!("traces/labs/{name}.json"))).unwrap())
 }
 
 /// A lab whose first step has a board with its own goal.
 pub fn lab_with_board(board: &serde_json::Value) -> Lab {
     let steps = serde_json::json!([{ "id": "task", "text": "Solve this.", "board": board }, { "id": "end", "text": "Done." }]);
     let file = serde_json::json!({ "lab": 1, "title": "Handout", "scenario": { "version": 1, "name": "Handout", "hardware": "dgx-h100", "nodes": 2 }, "steps": steps });
-    Lab::read(file.to_string().as_bytes()).unwrap()
+    Lab::read(&file.to_string()).unwrap()
 }
 
 /// A mock page that applies a session's effects as the app does.

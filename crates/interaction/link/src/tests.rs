@@ -29,10 +29,9 @@ fn kept_file(name: &str) -> String {
 pub(crate) fn open(text: &str) -> Result<Opening, LinkError> {
     let link = Link::read(text)?;
     let lab = match &link.origin.base {
-        base @ Base::Lab(name) => Some((
-            base.clone(),
-            Arc::new(Lab::read(text_of(&format!("traces/labs/{name}.json")).as_bytes())?),
-        )),
+        base @ Base::Lab(name) => {
+            Some((base.clone(), Arc::new(Lab::read(&text_of(&format!("traces/labs/{name}.json")))?)))
+        }
         _ => None,
     };
     let (traces, site) = ([trace("copy.txt")], [SiteImport::read(&[conf("copy.conf")]).unwrap()]);

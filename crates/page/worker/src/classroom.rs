@@ -79,13 +79,13 @@ fn answer(
         Request::CheckLab(rehearses) => {
             let refusal =
                 |problem: String| format!("This can't be saved: {}.", problem.trim_end_matches('.'));
-            let lab = Lab::read_generated(file?).map_err(refusal)?;
+            let lab = Lab::read_generated(&text(file?)?).map_err(refusal)?;
             if rehearses {
                 lab.rehearse().map_err(|error| refusal(error.into()))?;
             }
             Value::Null
         }
-        Request::TryExperiments => Lab::read_generated(file?)?.try_experiments()?.into(),
+        Request::TryExperiments => Lab::read_generated(&text(file?)?)?.try_experiments()?.into(),
         Request::Handout(link) => json!(Handout::of_link(&link)?),
         Request::MeanWaits(table) => json!(table.mean_waits()?),
         Request::CheckStart(link) => check_start(&link)?.into(),
@@ -131,9 +131,15 @@ fn answer(
     })
 }
 
+fn text(bytes: &[u8]) -> Result<String, String> {
+    switchyard_text::text_of("the file", bytes).map_err(|error| error.to_string())
+}
+
 /// The link is null for a lab that is too large for one.
 fn lab(bytes: &[u8]) -> Result<Value, String> {
-    let lab = Lab::read(bytes).map_err(|problem| format!("The lab can't be opened: {problem}."))?;
+    let lab = text(bytes)
+        .and_then(|text| Lab::read(&text))
+        .map_err(|problem| format!("The lab can't be opened: {problem}."))?;
     Ok(
         json!({ "title": lab.title, "file": lab.text, "link": lab_link(&lab.text).ok().map(|(_, link)| link) }),
     )

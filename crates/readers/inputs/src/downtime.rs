@@ -4,9 +4,9 @@ use std::path::Path;
 
 use switchyard_workload::downtime::{Downtime, Table};
 
-use crate::open::{self, Opened};
 use crate::options::InputArgs;
 use crate::{Error, Session, refuse};
+use switchyard_workload::{FileKind, Opened};
 
 /// The files that are read if they are next to the `slurm.conf`.
 const BESIDE_CONF: [(Table, &str); 2] =
@@ -15,18 +15,18 @@ const BESIDE_CONF: [(Table, &str); 2] =
 /// Reads the tables that options name, and takes those among the positional `files` out of them.
 pub fn named(
     input: &InputArgs,
-    files: &mut Vec<Opened>,
+    files: &mut Vec<Opened<'_>>,
     session: &mut Session,
 ) -> Result<Vec<Downtime>, Error> {
     let mut tables = Vec::new();
-    for file in files.extract_if(.., |file| Table::of(&file.head).is_some()) {
-        tables.push(read(file)?);
+    for file in files.extract_if(.., |file| matches!(file.kind, Ok(FileKind::Downtime(_)))) {
+        tables.push(read(file, session)?);
     }
     if let Some(table) = tables.first().filter(|_| files.is_empty()) {
         return refuse!("{} lists {}s, not jobs; add a job trace", table.file, table.table.noun());
     }
     for path in input.events.iter().chain(&input.reservations) {
-        tables.push(read(session.open(path)?)?);
+        tables.push(read(session.open(path)?, session)?);
     }
     Ok(tables)
 }
@@ -42,14 +42,15 @@ pub fn add_beside_conf(
         let path = folder.join(name);
         if session.is_file(&path) && tables.iter().all(|named| named.table != table) {
             let file = session.open(&path)?;
-            if Table::of(&file.head) == Some(table) {
-                tables.push(read(file)?);
+            if file.kind == Ok(FileKind::Downtime(table)) {
+                tables.push(read(file, session)?);
             }
         }
     }
     Ok(())
 }
 
-fn read(file: Opened) -> Result<Downtime, Error> {
-    Ok(Downtime::read(&file.name, &open::rest_of(&file.path, file.reader)?)?)
+fn read(mut file: Opened<'_>, session: &Session) -> Result<Downtime, Error> {
+    let text = session.rest_of(&mut file.source)?;
+    Ok(Downtime::read(file.name(), &text)?)
 }

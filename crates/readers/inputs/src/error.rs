@@ -19,12 +19,12 @@ use crate::site_files::SiteError;
 pub enum Error {
     #[error("can't read {}: {source}", .path.display())]
     Open { path: PathBuf, source: io::Error },
-    #[error("{} is larger than {mebibytes} MiB, the limit for this kind of file", .path.display())]
-    TooLarge { path: PathBuf, mebibytes: u64 },
     #[error(transparent)]
     Trace(#[from] ReadError),
     #[error("{source}; fix the row, or use --skip-damaged to skip malformed rows")]
     Row { source: ReadError },
+    #[error("{source}. You can also {option}")]
+    Layout { source: ReadError, option: String },
     #[error("{source}; most rows are malformed, so {remedy}")]
     MostRows { source: ReadError, remedy: &'static str },
     #[error("{file}: expected a JSON object starting with {{, found \"{found}\"")]
@@ -143,10 +143,10 @@ impl Error {
         match self {
             Error::At { source, .. } => source.cause(),
             Error::Open { .. }
-            | Error::TooLarge { .. }
             | Error::Memory(_)
             | Error::Trace(_)
             | Error::Row { .. }
+            | Error::Layout { .. }
             | Error::MostRows { .. }
             | Error::Invalid { .. }
             | Error::Kubernetes(_)

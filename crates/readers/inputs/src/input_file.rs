@@ -90,7 +90,7 @@ impl InputFile {
     }
 
     pub fn is_packed(&self) -> bool {
-        self.bytes.starts_with(b"\x1f\x8b")
+        switchyard_text::unpack::Compression::of(&self.bytes).is_some()
     }
 
     pub fn base_name(&self) -> &str {

@@ -1,31 +1,24 @@
 //! Reads job files, and reports what was skipped or changed.
 
 use std::fmt::Display;
-use std::io::BufRead;
 use std::path::Path;
 
 use switchyard_scheduler::Policy;
-use switchyard_workload::{Keep, ReadError, ReadOptions, Report, SkipReason, Workload, read_keeping};
+use switchyard_workload::{Keep, Opened, ReadError, ReadOptions, Report, SkipReason, Workload, read_text};
 
 use crate::options::FormatArgs;
 use crate::{Error, Session, WarningKind, open};
 
 /// Reads the jobs in a file.
 pub fn file(path: &Path, format: &FormatArgs, session: &mut Session) -> Result<Workload, Error> {
-    let name = open::name_of(path);
-    let read = read(&name, session.reader_of(path)?, format)?;
-    Ok(reported(&name, read, session))
+    let read = read(session.open(path)?, format, Keep::Nothing)?;
+    Ok(reported(&open::name_of(path), read, session))
 }
 
 /// Adds a reader's report on the file `name` to the session's notes, and returns the data.
 pub fn reported<T>(name: &str, (read, report): (T, impl Display), session: &mut Session) -> T {
     session.say(format!("{name}: {report}"));
     read
-}
-
-/// The jobs of a file that is open already, and what there is to say about them.
-pub fn read(name: &str, input: Box<dyn BufRead>, format: &FormatArgs) -> Result<(Workload, Report), Error> {
-    read_with(name, input, format, Keep::Nothing)
 }
 
 /// Adds the reader's report to the session's notes. Columns that a custom scheduler can read don't count as unused.
@@ -81,16 +74,11 @@ pub(crate) fn warn_of_dropped_jobs(name: &str, report: &Report, session: &Sessio
     }
 }
 
-/// Like [`read`], and keeps this much of a table.
-pub fn read_with(
-    name: &str,
-    input: Box<dyn BufRead>,
-    format: &FormatArgs,
-    keep: Keep,
-) -> Result<(Workload, Report), Error> {
-    let (head, input) = open::peek(Path::new(name), input)?;
-    let options = format.options();
-    read_keeping(name, input, &options, keep).map_err(|source| match source {
+/// The jobs of an open file, for a caller that has the options in `format`. Only here do errors suggest them.
+pub fn read(file: Opened<'_>, format: &FormatArgs, keep: Keep) -> Result<(Workload, Report), Error> {
+    let (head, options) = (file.source.head().to_owned(), format.options());
+    file.read_jobs(&options, keep).map_err(|source| match source {
+        _ if let Some(option) = option_for(&source) => Error::Layout { source, option },
         _ if source.damaged_line().is_none() => source.into(),
         _ if can_skip_damage(&head, &options) => Error::Row { source },
         ReadError::FieldCount { .. } => Error::MostRows {
@@ -101,13 +89,29 @@ pub fn read_with(
     })
 }
 
+/// How to get past the error without changing the file.
+fn option_for(error: &ReadError) -> Option<String> {
+    Some(match error {
+        ReadError::UnknownTable { .. } => {
+            "map them with --columns submit=COLUMN,runtime=COLUMN,procs=COLUMN".to_owned()
+        }
+        ReadError::NoMeaning { meaning, .. } => {
+            let constant = match *meaning {
+                "procs" => ", or procs=1 if each job uses one CPU",
+                "submit" => ", or submit=0 if all jobs arrive at once",
+                _ => "",
+            };
+            format!("specify it with --columns {meaning}=COLUMN{constant}")
+        }
+        ReadError::NoHeader { .. } => "list the columns in order with --columns JobID,Submit,...".to_owned(),
+        ReadError::OtherSeparator { .. } => "set the separator with --delimiter".to_owned(),
+        _ => return None,
+    })
+}
+
 /// Whether a file that starts like this would keep at least half of its rows if the damaged ones were skipped.
-fn can_skip_damage(head: &[u8], options: &ReadOptions) -> bool {
-    #[cfg(not(target_family = "wasm"))]
-    let unpacked = crate::decode::gzip_head(head);
-    #[cfg(not(target_family = "wasm"))]
-    let head = unpacked.as_deref().unwrap_or(head);
-    match switchyard_workload::read("", head, &ReadOptions { skip_damaged: true, ..options.clone() }) {
+fn can_skip_damage(head: &str, options: &ReadOptions) -> bool {
+    match read_text("", head, &ReadOptions { skip_damaged: true, ..options.clone() }, Keep::Nothing) {
         Ok((_, report)) => 2 * report.skipped.count(SkipReason::Damaged) <= report.rows,
         Err(error) => !matches!(error, ReadError::NoJobs { .. }),
     }

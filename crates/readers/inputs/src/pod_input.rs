@@ -1,22 +1,21 @@
 //! Makes one trace of pods from several files: `kubectl` dumps, the openb lists, or jobs and the nodes to run them on.
 
-use std::io;
-
 use switchyard_kube::Node;
 use switchyard_model::{FleetSpec, Names, PodRecord, Progress, SimDuration};
 use switchyard_queues::{Kind, Queues};
 use switchyard_site::read_fleet_yaml;
-use switchyard_text::text_of;
 use switchyard_workload::generate::Generator;
-use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace, is_dump};
-use switchyard_workload::{
-    DEMAND_MAX, FileKind, Recipe, Workload, fleet_for, inflate, kind_of, openb, shuffled,
-};
+use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace};
+use switchyard_workload::{DEMAND_MAX, FileKind, Recipe, Workload, fleet_for, inflate, openb, shuffled};
 
-use crate::open::{self, Opened};
+use crate::open;
 use crate::options::FormatArgs;
 use crate::{Error, Session, WarningKind, load, refuse};
+use switchyard_site::snapshot::Part;
+use switchyard_text::Source;
+use switchyard_workload::{Keep, Opened};
 
+const DUMP: FileKind = FileKind::Snapshot(Part::Kubernetes);
 const USUAL_JOBS: Recipe = Recipe::new(Generator::K8sLab, 800, 0);
 const LIGHT_LOAD_PERCENT: f64 = 30.0;
 const NO_NODES: &str = "the files contain no nodes; add a node list (`kubectl get nodes -o json`, or the one from openb), or use --fleet";
@@ -68,23 +67,23 @@ enum Machines {
 }
 
 /// Whether the file has pods, or their nodes, rather than jobs.
-pub fn has_pods(file: &Opened) -> bool {
-    is_dump(&file.head) || matches!(kind_of(&file.name, &file.head), Ok(FileKind::Pods))
+pub const fn has_pods(file: &Opened<'_>) -> bool {
+    matches!(file.kind, Ok(DUMP | FileKind::Pods))
 }
 
 /// The policy of the scheduler that the pods in these files are for, if there are any. The files can still be read afterward.
-pub fn own_policy(files: &mut [Opened]) -> Result<Option<&'static str>, Error> {
+pub fn own_policy(files: &mut [Opened<'_>]) -> Result<Option<&'static str>, Error> {
     if !open::HAS_READERS || !files.iter().any(has_pods) {
         return Ok(None);
     }
     let mut texts = Vec::new();
-    for file in files.iter_mut().filter(|file| is_dump(&file.head)) {
-        let bytes = open::rest_of(&file.path, std::mem::replace(&mut file.reader, Box::new(io::empty())))?;
-        texts.push((file.name.as_str(), text_of(&file.name, &bytes)?));
-        file.reader = Box::new(io::Cursor::new(bytes));
+    for file in files.iter_mut().filter(|file| file.kind == Ok(DUMP)) {
+        let (name, text) = (file.name().to_owned(), file.source.whole()?);
+        file.source = Source::of_text(&name, text.clone())?;
+        texts.push((name, text));
     }
     let (dump, queues) =
-        Dump::with_queues(&Vec::from_iter(texts.iter().map(|(name, text)| (*name, &**text))))?;
+        Dump::with_queues(&Vec::from_iter(texts.iter().map(|(name, text)| (&**name, &**text))))?;
     Ok(Some(match (queues.scheduler(), dump.scheduler()) {
         (Some(kind), _) => kind.policy_name(),
         (_, "volcano") => Kind::Volcano.policy_name(),
@@ -95,45 +94,42 @@ pub fn own_policy(files: &mut [Opened]) -> Result<Option<&'static str>, Error> {
 
 /// The trace without the jobs that fit on no node, and the names of a dump's jobs. Its notes say what was assumed.
 pub fn read(
-    files: Vec<Opened>,
+    files: Vec<Opened<'_>>,
     mut request: Request<'_>,
     session: &mut Session,
 ) -> Result<(PodTrace, Names), Error> {
     let (mut dump, mut work, mut machines) = (Dump::default(), Vec::new(), Vec::new());
     let mut with_queues: Vec<(String, String)> = Vec::new();
-    let first = files.first().map(|file| file.name.clone());
-    for Opened { path, name, head, reader } in files {
-        if is_dump(&head) && request.queues.is_some() {
-            let text = text_of(&name, &open::rest_of(&path, reader)?)?;
-            with_queues.push((name, text));
-            continue;
-        } else if is_dump(&head) {
-            dump.add(&name, reader)?;
-            continue;
-        }
-        match kind_of(&name, &head) {
+    let first = files.first().map(|file| file.name().to_owned());
+    for mut file in files {
+        let name = file.name().to_owned();
+        match file.kind {
+            Ok(DUMP) if request.queues.is_some() => {
+                with_queues.push((name, session.rest_of(&mut file.source)?))
+            }
+            Ok(DUMP) => {
+                dump.add(&mut file.source)?;
+                session.report_invalid_bytes(&file.source);
+            }
             Ok(FileKind::Pods) => {
-                let pods =
-                    load::reported(&name, openb::read_pods(&name, &open::rest_of(&path, reader)?)?, session);
+                let pods = load::reported(&name, openb::read_pods(&name, &file.source.whole()?)?, session);
                 work.push(Work::Openb(name, pods));
             }
             Ok(FileKind::PodNodes) => {
-                let nodes =
-                    load::reported(&name, openb::read_nodes(&name, &open::rest_of(&path, reader)?)?, session);
+                let nodes = load::reported(&name, openb::read_nodes(&name, &file.source.whole()?)?, session);
                 machines.push(Machines::Nodes(PodTrace::nodes_of_openb(&nodes)));
             }
             Ok(FileKind::FleetYaml) => {
-                let fleet = read_fleet_yaml(&name, &text_of(&name, &open::rest_of(&path, reader)?)?)?;
-                machines.push(Machines::Fleet(Box::new(fleet)));
+                machines.push(Machines::Fleet(Box::new(read_fleet_yaml(
+                    &name,
+                    &session.rest_of(&mut file.source)?,
+                )?)));
             }
             Ok(FileKind::FleetJson) => {
-                machines.push(Machines::Fleet(open::json_in(&name, &open::rest_of(&path, reader)?)?));
-            }
-            _ if String::from_utf8_lossy(&head).contains("KubeSchedulerConfiguration") => {
-                return refuse!("{name} is a kube-scheduler configuration; pass it with --scheduler-config");
+                machines.push(Machines::Fleet(open::json_in(&name, &session.rest_of(&mut file.source)?)?));
             }
             _ => {
-                let (workload, report) = load::read(&name, reader, request.format)?;
+                let (workload, report) = load::read(file, request.format, Keep::Nothing)?;
                 load::warn_of_dropped_jobs(&name, &report, session);
                 let workload = load::reported(&name, (workload, report), session);
                 work.push(Work::Jobs(Box::new(workload)));

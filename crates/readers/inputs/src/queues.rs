@@ -5,7 +5,6 @@ use std::path::Path;
 use switchyard_queues::Queues;
 use switchyard_settings::RunSpec;
 use switchyard_site::kubernetes::read_queues;
-use switchyard_text::{plain_json, text_of};
 
 use crate::{Error, Session, open};
 
@@ -22,12 +21,12 @@ fn read(paths: &[String], session: &Session) -> Result<Queues, Error> {
     let mut files = Vec::new();
     for path in paths.iter().map(Path::new) {
         let name = open::name_of(path);
-        let text = text_of(&name, &session.bytes_of(path)?)?;
+        let text = session.data_of(path)?;
         files.push((name, text));
     }
     // The `queues` of a scenario, which is also what the page saves.
     if let [(_, text)] = &files[..]
-        && let Ok(queues) = serde_json::from_str::<Queues>(&plain_json(text))
+        && let Ok(queues) = switchyard_text::json::read::<Queues>(text)
     {
         return Ok(queues);
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{self, BufRead, BufReader, Cursor};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::SystemTime;
 
 use switchyard_workload::Keep;
@@ -21,7 +21,7 @@ pub type StopCheck = Arc<dyn Fn() -> bool + Send + Sync>;
 pub struct Session {
     /// In-memory files, which hide the files with the same paths on the disk.
     in_memory: BTreeMap<PathBuf, Arc<[u8]>>,
-    notes: Vec<String>,
+    notes: Notes,
     listener: fn(&str),
     on_read: fn(&Path),
     should_stop: StopCheck,
@@ -30,11 +30,27 @@ pub struct Session {
     has_schedulers: bool,
 }
 
+/// Any read of a file can add a note, and the runs of a sweep share one session.
+#[derive(Default)]
+struct Notes(Mutex<Vec<String>>);
+
+impl Notes {
+    fn lock(&self) -> MutexGuard<'_, Vec<String>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Clone for Notes {
+    fn clone(&self) -> Notes {
+        Notes(Mutex::new(self.lock().clone()))
+    }
+}
+
 impl Default for Session {
     fn default() -> Session {
         Session {
             in_memory: BTreeMap::new(),
-            notes: Vec::new(),
+            notes: Notes::default(),
             listener: |_| (),
             on_read: |_| (),
             should_stop: Arc::new(|| false),
@@ -90,10 +106,11 @@ impl Session {
     }
 
     /// Records a note, unless it has come up before: many runs have the same to say.
-    pub fn say(&mut self, note: String) {
-        if !self.notes.contains(&note) {
+    pub fn say(&self, note: String) {
+        let mut notes = self.notes.lock();
+        if !notes.contains(&note) {
             (self.listener)(&note);
-            self.notes.push(note);
+            notes.push(note);
         }
     }
 
@@ -110,12 +127,12 @@ impl Session {
         (self.on_warning)(kind, message);
     }
 
-    pub fn say_all(&mut self, notes: impl IntoIterator<Item = String>) {
+    pub fn say_all(&self, notes: impl IntoIterator<Item = String>) {
         notes.into_iter().for_each(|note| self.say(note));
     }
 
     pub fn into_notes(self) -> Vec<String> {
-        self.notes
+        std::mem::take(&mut self.notes.lock())
     }
 
     pub fn add_file(&mut self, path: PathBuf, contents: Arc<[u8]>) {

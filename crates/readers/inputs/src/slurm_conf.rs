@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 use switchyard_format::{count, unit, units_of};
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::Policy;
-use switchyard_text::plain_json;
 use switchyard_workload::downtime::Table;
 use switchyard_workload::{FileKind, kind_of};
 
@@ -136,10 +135,8 @@ impl SiteImport {
 }
 
 pub fn fleet_of(file: &InputFile) -> Result<FleetSpec, Error> {
-    let text = file.text()?;
-    let json = plain_json(&text);
-    let fleet: FleetSpec = serde_json::from_str(&json)
-        .map_err(|error| file.invalid(&switchyard_text::json_problem::json_message(&json, &error)))?;
+    let fleet: FleetSpec =
+        switchyard_text::json::read(&file.text()?).map_err(|error| file.invalid(&error))?;
     fleet.build().map_err(|error| file.invalid(&error))?;
     Ok(fleet)
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use switchyard_scheduler::Script;
 use switchyard_settings::{FrontEnd, RunSpec, Setting, Source, table};
-use switchyard_text::plain_json;
+use switchyard_text::json::plain_json;
 
 use crate::{Error, Session};
 

@@ -15,9 +15,7 @@ pub type Foreign = (&'static str, &'static str);
 #[allow(missing_docs, reason = "the common fields are described above")]
 pub enum ReadError {
     /// The file is empty.
-    #[error(
-        "{file} is empty; expected jobs in the Standard Workload Format, sacct --parsable2 output, a CSV table or JSON"
-    )]
+    #[error("{file} is empty")]
     Empty { file: String },
     /// The file is compressed in a way that can't be read here.
     #[error("{file} is compressed ({tool}); decompress it first with {tool} -d")]
@@ -60,7 +58,7 @@ pub enum ReadError {
         mebibytes: u64,
     },
     /// A document that must be read as a whole is too large.
-    #[error("{file} is larger than {mebibytes} MiB, the limit for this format; split it into smaller files")]
+    #[error("{file} is larger than {mebibytes} MiB, the limit for this kind of file")]
     TooLarge {
         file: String,
         /// The maximum size, in MiB.
@@ -76,14 +74,9 @@ pub enum ReadError {
     },
     /// The file isn't text.
     #[error(
-        "{file} is not a text file (it has a null byte at offset {offset}); expected jobs in the Standard \
-         Workload Format, sacct --parsable2 output, a CSV table or JSON"
+        "{file}, line {line}: found a null byte, so the file is binary, or UTF-16 without a byte order mark; save it as UTF-8"
     )]
-    Binary {
-        file: String,
-        /// The offset of the first null byte.
-        offset: u64,
-    },
+    Binary { file: String, line: u64 },
     /// The file is a web page, such as a login page that was downloaded by mistake.
     #[error(
         "{file}, line {line}: this is a web page, possibly an error or login page; download the file again; \
@@ -99,15 +92,14 @@ pub enum ReadError {
     UnknownFormat { file: String, line: u64, found: String },
     /// None of the table's columns is recognized.
     #[error(
-        "{file}, line {line}: the columns of this table are not recognized; map them with --columns \
-         submit=COLUMN,runtime=COLUMN,procs=COLUMN; found \"{found}\""
+        "{file}, line {line}: the columns of this table are not recognized; rename them in the header \
+         to submit, runtime, and procs or gpus; found \"{found}\""
     )]
     UnknownTable { file: String, line: u64, found: String },
     /// The table lacks a column that every job needs.
     #[error(
-        "{file}, line {line}: no column was recognized as {meaning}; specify it with --columns \
-         {meaning}=COLUMN,...{}; found \"{found}\"",
-        constant_hint(.meaning)
+        "{file}, line {line}: no column was recognized as {meaning}; rename the matching column in the header, \
+         or add such a column; found \"{found}\""
     )]
     NoMeaning {
         file: String,
@@ -144,7 +136,7 @@ pub enum ReadError {
     /// The file has sacct's columns, but they aren't separated by `|`.
     #[error(
         "{file}, line 1: these sacct columns are separated by \"{separator}\" instead of \"|\"; export the \
-         file with sacct --parsable2, or set the separator with --delimiter"
+         file with sacct --parsable2"
     )]
     OtherSeparator {
         file: String,
@@ -187,8 +179,8 @@ pub enum ReadError {
     },
     /// A dump has no header, and the order of its columns is unknown.
     #[error(
-        "{file}, line 1: there is no header, and the order of the {found} columns is unknown; list the \
-         columns in order (JobID,Submit,...), or export the file with sacct --parsable2 and without --noheader"
+        "{file}, line 1: there is no header, and the order of the {found} columns is unknown; add a \
+         header line (JobID|Submit|...), or export the file with sacct --parsable2 and without --noheader"
     )]
     NoHeader {
         file: String,
@@ -298,24 +290,12 @@ impl ReadError {
         ReadError::two_readings(file, column, why, units.map(|unit| format!("{} ({unit})", shown(column))))
     }
 
-    /// The `kind` of [`ReadError::OtherKind`] for a JSON site file.
-    pub const SITE_FILE: &str = "a site file";
-
     /// The line of the damaged row, if the rest of the file could be read without it.
     pub fn damaged_line(&self) -> Option<u64> {
         match self {
             ReadError::Field { line, .. } | ReadError::FieldCount { line, .. } => Some(*line),
             _ => None,
         }
-    }
-}
-
-/// How to do without a column of this meaning, as a clause that follows other advice.
-fn constant_hint(meaning: &str) -> &'static str {
-    match meaning {
-        "procs" => ", or procs=1 if each job uses one CPU",
-        "submit" => ", or submit=0 if all jobs arrive at once",
-        _ => "",
     }
 }
 

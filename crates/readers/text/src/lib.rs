@@ -4,20 +4,17 @@
 
 pub mod binary;
 pub mod error;
-pub mod json_problem;
+mod invalid;
+pub mod json;
 pub mod memory;
-mod plain_json;
 pub mod sheet;
 mod slurm_dates;
 mod slurm_durations;
 mod source;
-mod text;
-mod unpack;
-mod utf16;
+pub mod unpack;
 
 pub use error::{ReadError, shown};
-pub use plain_json::plain_json;
+pub use invalid::{InvalidLines, invalid_note};
 pub use slurm_dates::stamp;
 pub use slurm_durations::{digits, duration};
-pub use source::Source;
-pub use text::text_of;
+pub use source::{Source, head_of, peek, text_of};

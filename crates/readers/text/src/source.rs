@@ -1,87 +1,77 @@
-//! A file as a stream of lines: unpacked, as text, numbered, and only one line of it in memory.
+//! A file as a stream of text. This is the only place where a user's bytes are decoded.
 
-use std::io::{BufRead, BufReader, Cursor, Read};
+use std::borrow::Cow;
+use std::io::{self, BufRead, BufReader, Cursor, Read};
 
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use memchr::{memchr, memchr_iter};
 
 use crate::error::ReadError;
-use crate::text::{decoded, with_line_feeds};
-use crate::{binary, unpack, utf16};
+use crate::invalid::{InvalidLines, Watched};
+use crate::{binary, unpack};
 
-/// How many bytes are used to detect the format.
-const HEAD_BYTES: u64 = 1 << 18;
+/// How many bytes are used to detect a file's kind.
+const HEAD_BYTES: usize = 1 << 18;
+const BUFFER_BYTES: usize = 1 << 16;
 /// The maximum length of a line.
 const LINE_MAX_MIB: u64 = 16;
-/// The maximum size of a document that has to be read whole.
-const WHOLE_MAX_MIB: u64 = 512;
 const MIB: u64 = 1 << 20;
 
 /// An open file.
 pub struct Source<'a> {
     file: String,
-    input: Box<dyn BufRead + 'a>,
+    input: BufReader<Watched<Box<dyn Read + 'a>>>,
     /// The beginning of the text.
     head: String,
     /// The byte that ends a line.
     line_end: u8,
     line: Vec<u8>,
-    mended: String,
     number: u64,
-    offset: u64,
-    not_utf8: Option<(u64, u64)>,
 }
 
 impl<'a> Source<'a> {
-    /// Reads the start of a file, and decompresses it if needed.
-    pub fn open(file: &str, input: Box<dyn BufRead + 'a>) -> Result<Source<'a>, ReadError> {
-        let (head, complete, input) = behead(file, input)?;
-        let (head, complete, input) = match unpack::packer(&head) {
-            None => (head, complete, input),
-            Some("gzip") => {
-                let packed = Cursor::new(head).chain(input);
-                behead(file, Box::new(BufReader::new(unpack::gzip(file, packed))))?
-            }
-            Some(tool) => return Err(ReadError::Compressed { file: file.to_owned(), tool }),
-        };
+    /// The maximum size of a file that has to be read whole.
+    pub const WHOLE_MAX_MIB: u64 = 512;
+
+    /// Opens a file, which may be compressed. `file` is its name in messages.
+    pub fn open(file: &str, input: impl Read + 'a) -> Result<Source<'a>, ReadError> {
+        Source::decode(file, unpack::decompressed(file, input)?)
+    }
+
+    /// Opens a file in UTF-8, or in UTF-16 with a byte order mark. Invalid bytes become U+FFFD.
+    pub fn decode(file: &str, input: impl Read + 'a) -> Result<Source<'a>, ReadError> {
+        let (head, input) = peek(file, input)?;
         if let Some(kind) = binary::kind_of(&head) {
             return Err(ReadError::other_kind(file, kind));
         }
-        // Windows' shells write what a command prints as UTF-16.
-        let (head, complete, input) = if let Some(order) = utf16::byte_order(&head) {
-            let text = utf16::Decoder::new(Cursor::new(head).chain(input), order);
-            behead(file, Box::new(BufReader::new(text)))?
-        } else {
-            (head, complete, input)
+        let mut decoder = DecodeReaderBytesBuilder::new();
+        decoder.encoding(Some(encoding_rs::UTF_8)).bom_override(true).strip_bom(true);
+        Source::of_utf8(file, Box::new(decoder.build(input)))
+    }
+
+    /// Opens a text that is decoded already. The page uses only this, because the decoder would add the tables of all
+    /// its encodings to the download.
+    pub fn of_text(file: &str, text: impl Into<Cow<'a, str>>) -> Result<Source<'a>, ReadError> {
+        let input: Box<dyn Read> = match text.into() {
+            Cow::Borrowed(text) => Box::new(text.as_bytes()),
+            Cow::Owned(text) => Box::new(Cursor::new(text)),
         };
-        if let Some(offset) = memchr(0, &head) {
-            return Err(ReadError::Binary { file: file.to_owned(), offset: offset as u64 });
-        }
-        let marked = head.starts_with(b"\xef\xbb\xbf");
-        let text = if marked { head.get(3..).unwrap_or_default() } else { &head[..] };
-        if complete && text.iter().all(u8::is_ascii_whitespace) {
-            return Err(ReadError::Empty { file: file.to_owned() });
-        }
-        let line_end = line_end(text);
-        let whole_lines = match (complete, text.iter().rposition(|&byte| byte == line_end)) {
-            (false, Some(end)) => text.get(..end).unwrap_or_default(),
-            _ => text,
-        };
-        let shown = decoded(whole_lines);
-        let shown = if line_end == b'\r' { with_line_feeds(shown) } else { shown };
-        let mut rest = Cursor::new(head);
-        if marked {
-            rest.set_position(3);
-        }
+        Source::of_utf8(file, input)
+    }
+
+    fn of_utf8(file: &str, input: Box<dyn Read + 'a>) -> Result<Source<'a>, ReadError> {
+        let (start, input) = peek(file, input)?;
+        check_no_nulls(file, &start, 1)?;
+        let line_end = line_end(&start);
+        let head = String::from_utf8_lossy(&start);
+        let head = if start.len() < HEAD_BYTES { &head } else { whole_lines(&head, line_end) }.to_owned();
         Ok(Source {
             file: file.to_owned(),
-            input: Box::new(rest.chain(input)),
-            head: shown,
+            input: BufReader::with_capacity(BUFFER_BYTES, Watched::new(input, line_end)),
+            head: if line_end == b'\r' { with_line_feeds(head) } else { head },
             line_end,
             line: Vec::new(),
-            mended: String::new(),
             number: 0,
-            offset: if marked { 3 } else { 0 },
-            not_utf8: None,
         })
     }
 
@@ -93,6 +83,14 @@ impl<'a> Source<'a> {
     /// The first complete lines.
     pub fn head(&self) -> &str {
         &self.head
+    }
+
+    /// Fails if the head has nothing but whitespace.
+    pub fn non_empty(self) -> Result<Self, ReadError> {
+        if self.head.trim().is_empty() {
+            return Err(ReadError::Empty { file: self.file });
+        }
+        Ok(self)
     }
 
     /// The next line without its end, and its number, from 1.
@@ -110,75 +108,79 @@ impl<'a> Source<'a> {
             let (file, line) = (self.file.clone(), self.number);
             return Err(ReadError::LongLine { file, line, mebibytes: LINE_MAX_MIB });
         }
-        if let Some(at) = memchr(0, &self.line) {
-            return Err(ReadError::Binary { file: self.file.clone(), offset: self.offset + at as u64 });
-        }
-        self.offset += read;
+        check_no_nulls(&self.file, &self.line, self.number)?;
         let bytes = self.line.strip_suffix(b"\n").unwrap_or(&self.line);
-        let bytes = bytes.strip_suffix(b"\r").unwrap_or(bytes);
-        let text = match std::str::from_utf8(bytes) {
-            Ok(text) => text,
-            Err(_) => {
-                let (count, _) = self.not_utf8.get_or_insert((0, self.number));
-                *count += 1;
-                self.mended = decoded(bytes);
-                &self.mended
-            }
-        };
-        Ok(Some((self.number, text)))
+        let text = str::from_utf8(bytes.strip_suffix(b"\r").unwrap_or(bytes));
+        Ok(Some((self.number, text.map_err(|error| ReadError::of_io(&self.file, io::Error::other(error)))?)))
     }
 
-    /// The bytes that are left, unpacked and in UTF-8.
+    /// The text that is left, in UTF-8.
     pub fn reader(&mut self) -> &mut dyn BufRead {
         &mut self.input
     }
 
-    /// All of the text that is left, for formats that can't be read line by line.
+    /// All of the text that is left, with lines that end in `\n`.
     pub fn whole(&mut self) -> Result<String, ReadError> {
-        let mut bytes = Vec::new();
-        let read = self.reader().take(WHOLE_MAX_MIB * MIB + 1).read_to_end(&mut bytes);
-        let read = read.map_err(|error| ReadError::of_io(&self.file, error))? as u64;
-        if read > WHOLE_MAX_MIB * MIB {
-            return Err(ReadError::TooLarge { file: self.file.clone(), mebibytes: WHOLE_MAX_MIB });
-        }
-        if let Some(at) = bytes.iter().position(|&byte| byte == 0) {
-            return Err(ReadError::Binary { file: self.file.clone(), offset: self.offset + at as u64 });
-        }
-        String::from_utf8(bytes).or_else(|error| {
-            let bytes = error.into_bytes();
-            self.not_utf8 = Some(lines_not_utf8(&bytes));
-            Ok(decoded(&bytes))
-        })
+        self.whole_up_to(Self::WHOLE_MAX_MIB)
     }
 
-    /// The number of lines read so far with invalid UTF-8, and the first such line.
-    pub fn not_utf8(&self) -> Option<(u64, u64)> {
-        self.not_utf8
+    /// Like [`Source::whole`], with another limit.
+    pub fn whole_up_to(&mut self, mebibytes: u64) -> Result<String, ReadError> {
+        let bytes = unpack::read_up_to(&self.file, &mut self.input, mebibytes)?;
+        check_no_nulls(&self.file, &bytes, self.number + 1)?;
+        let text = String::from_utf8(bytes)
+            .map_err(|error| ReadError::of_io(&self.file, io::Error::other(error)))?;
+        Ok(with_line_feeds(text))
+    }
+
+    /// The lines with invalid bytes, among those that have been read.
+    pub fn invalid_lines(&self) -> Option<InvalidLines> {
+        self.input.get_ref().invalid
     }
 }
 
-/// The first bytes, whether they are the whole input, and a reader for the rest.
-type Beheaded<'a> = (Vec<u8>, bool, Box<dyn BufRead + 'a>);
+/// The whole text of a file, as [`Source::open`] reads it.
+pub fn text_of(file: &str, bytes: &[u8]) -> Result<String, ReadError> {
+    Source::open(file, bytes)?.whole()
+}
 
-fn behead<'a>(file: &str, mut input: Box<dyn BufRead + 'a>) -> Result<Beheaded<'a>, ReadError> {
+/// The part of a text that decides its kind.
+pub fn head_of(text: &str) -> &str {
+    if text.len() <= HEAD_BYTES {
+        text
+    } else {
+        whole_lines(&text[..text.floor_char_boundary(HEAD_BYTES)], b'\n')
+    }
+}
+
+/// The first bytes of `input`, and a reader for all of it.
+pub fn peek<'a>(file: &str, mut input: impl Read + 'a) -> Result<(Vec<u8>, Box<dyn Read + 'a>), ReadError> {
     let mut head = Vec::new();
-    let read = (&mut input).take(HEAD_BYTES).read_to_end(&mut head);
-    read.map_err(|error| ReadError::of_io(file, error))?;
-    let complete = (head.len() as u64) < HEAD_BYTES;
-    Ok((head, complete, input))
+    (&mut input)
+        .take(HEAD_BYTES as u64)
+        .read_to_end(&mut head)
+        .map_err(|error| ReadError::of_io(file, error))?;
+    Ok((head.clone(), Box::new(Cursor::new(head).chain(input))))
+}
+
+fn whole_lines(start: &str, line_end: u8) -> &str {
+    start.rsplit_once(char::from(line_end)).map_or(start, |(lines, _)| lines)
+}
+
+fn with_line_feeds(text: String) -> String {
+    if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text }
+}
+
+fn check_no_nulls(file: &str, bytes: &[u8], first_line: u64) -> Result<(), ReadError> {
+    let Some(at) = memchr(0, bytes) else { return Ok(()) };
+    let line = first_line + memchr_iter(b'\n', &bytes[..at]).count() as u64;
+    Err(ReadError::Binary { file: file.to_owned(), line })
 }
 
 /// Detects the byte that ends lines. Spreadsheets on a Mac end lines with a carriage return alone.
 fn line_end(text: &[u8]) -> u8 {
     let alone = memchr_iter(b'\r', text).filter(|at| !matches!(text.get(at + 1), Some(b'\n' | b'\r')));
     if alone.count() > memchr_iter(b'\n', text.trim_ascii_end()).count() { b'\r' } else { b'\n' }
-}
-
-fn lines_not_utf8(bytes: &[u8]) -> (u64, u64) {
-    let bad = |line: &&[u8]| std::str::from_utf8(line).is_err();
-    let lines = bytes.split(|&byte| byte == b'\n');
-    let first = lines.clone().position(|line| bad(&line)).unwrap_or(0);
-    (lines.filter(bad).count() as u64, first as u64 + 1)
 }
 
 #[cfg(test)]
@@ -196,7 +198,7 @@ mod tests {
     }
 
     fn lines(bytes: &[u8]) -> Result<Vec<(u64, String)>, ReadError> {
-        let mut source = Source::open("f", Box::new(bytes))?;
+        let mut source = Source::open("f", bytes)?;
         let mut lines = Vec::new();
         while let Some((number, line)) = source.next_line()? {
             lines.push((number, line.to_owned()));
@@ -224,6 +226,32 @@ mod tests {
     }
 
     #[test]
+    fn a_text_is_the_same_however_it_was_saved() {
+        let utf16 =
+            |unit: fn(u16) -> [u8; 2]| "\u{feff}Jörg\r\n€\r\n".encode_utf16().flat_map(unit).collect();
+        let saved: [Vec<u8>; 4] = [
+            "\u{feff}Jörg\r\n€\r\n".into(),
+            "Jörg\r€\r".into(),
+            utf16(u16::to_le_bytes),
+            utf16(u16::to_be_bytes),
+        ];
+        for bytes in saved {
+            for bytes in [packed(&bytes), zstd::encode_all(&bytes[..], 0).unwrap(), bytes] {
+                assert_eq!(text_of("f", &bytes).as_deref(), Ok("Jörg\n€\n"), "{bytes:?}");
+            }
+        }
+        assert_eq!(text_of("f", b"").as_deref(), Ok(""));
+    }
+
+    #[test]
+    fn other_encodings_are_not_guessed() {
+        let mut source = Source::open("f", &b"a\nJ\xf6rg\n"[..]).unwrap();
+        assert_eq!(source.whole().unwrap(), "a\nJ\u{fffd}rg\n");
+        assert_eq!(source.invalid_lines(), Some(InvalidLines { count: 1, first: 2 }));
+        assert_eq!(text_of("f", b"a\0b\0c\0"), Err(ReadError::Binary { file: "f".to_owned(), line: 1 }));
+    }
+
+    #[test]
     fn compression_bombs_and_damaged_archives_are_refused() {
         let bomb = packed(&vec![b'\n'; 100 << 20]);
         let said = lines(&bomb).unwrap_err().to_string();
@@ -241,7 +269,7 @@ mod tests {
     fn zero_bytes_are_found_anywhere() {
         let mut bytes = b"1 2 3\n".repeat(100_000);
         bytes[500_000] = 0;
-        assert_eq!(lines(&bytes).unwrap_err(), ReadError::Binary { file: "f".to_owned(), offset: 500_000 });
+        assert_eq!(lines(&bytes).unwrap_err(), ReadError::Binary { file: "f".to_owned(), line: 83_334 });
     }
 
     #[test]

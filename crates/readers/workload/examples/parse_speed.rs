@@ -11,7 +11,7 @@ use std::time::Instant;
 
 use rand::RngExt as _;
 use switchyard_model::{Job, JobSpec, stream};
-use switchyard_workload::{ReadOptions, Recorded, read_from};
+use switchyard_workload::{Keep, Opened, ReadOptions, Recorded};
 
 fn main() {
     let args: Vec<String> = std::env::args().skip(1).collect();
@@ -69,7 +69,8 @@ fn read(file: &str) {
     let bytes = std::fs::metadata(file).unwrap().len();
     let input = BufReader::with_capacity(1 << 18, File::open(file).unwrap());
     let started = Instant::now();
-    let (workload, report) = read_from("dump", Box::new(input), &ReadOptions::default()).unwrap();
+    let (workload, report) =
+        Opened::open("dump", input).unwrap().read_jobs(&ReadOptions::default(), Keep::Nothing).unwrap();
     let secs = started.elapsed().as_secs_f64();
     let peak = peak_bytes();
     // An Arc keeps two counters beside what it holds.

@@ -1,34 +1,40 @@
-//! Detects a file's format from its first lines.
+//! Detects the format of a trace from its first lines.
 
-use crate::unsupported;
-use crate::{Format, ReadOptions, kind, sacct, swf, table};
-use switchyard_text::error::{ReadError, shown};
-use switchyard_text::plain_json;
+use crate::{Format, ReadOptions, kind, sacct, swf, table, unsupported};
+use switchyard_text::error::{Foreign, ReadError, shown};
 use switchyard_text::sheet::{Layout, Split, duration, heading, number};
 
-const NO_HEADER: switchyard_text::error::Foreign = (
+const NO_HEADER: Foreign = (
     "a table without a header",
     "add a first line that names its columns in order, with the same separator, such as submit,runtime,procs or \
      pid,arrival,burst",
 );
 
+const LABELED_VALUES: Foreign = (
+    "a list of labeled values, not a table",
+    "write the labels once, in a header such as pid,arrival,burst, and then one row for each job, such as P1,0,4",
+);
+const NO_SQUEUE_HEADER: Foreign = (
+    "squeue output without its header",
+    "include the header, or the line with the squeue command, and pass it to `switchyard now`",
+);
+
 /// The format of a text that begins like this.
 pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
+    if head.trim().is_empty() {
+        return Err(ReadError::Empty { file: file.to_owned() });
+    }
     if crate::slurm_json::recognises(head) {
         return Ok(Format::Sacct);
     }
     if crate::gpu_traces::recognizes(head) {
         return Ok(Format::Csv);
     }
-    if crate::downtime::Table::of_head(head).is_some() {
-        let remedy = "pass it to replay, compare or sweep along with a job trace";
-        return Err(ReadError::other_kind(file, ("a table of node events or reservations", remedy)));
-    }
-    if let Some(kind) = kind::misplaced_snapshot(head) {
-        return Err(ReadError::other_kind(file, kind));
-    }
-    if let Some(json) = json_of(head) {
+    if let Some(json) = kind::json_of(head) {
         return of_json(&json).map_err(|kind| ReadError::other_kind(file, kind));
+    }
+    if has_labeled_values(head) {
+        return Err(ReadError::other_kind(file, LABELED_VALUES));
     }
     if swf::layout(head).is_some() {
         return Ok(Format::Swf);
@@ -36,7 +42,7 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     if let Some(format) = by_header(head, None) {
         return Ok(format);
     }
-    if let Some(kind) = unsupported::text(head).or_else(|| kind::misplaced(head)) {
+    if let Some(kind) = unsupported::text(head) {
         return Err(ReadError::other_kind(file, kind));
     }
     // No format matches fully. Pick the closest, so that its reader can report what is missing.
@@ -50,27 +56,16 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     }
 }
 
-/// The text from its first bracket on, if it is JSON.
-pub(crate) fn json_of(head: &str) -> Option<String> {
-    let plain = head.trim_start().starts_with(['{', '[', '/', '#', '`']).then(|| plain_json(head))?;
-    let json = plain.trim_start();
-    let is_list =
-        json.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with(['{', '[', '"', ']']));
-    (is_list || json.starts_with('{')).then(|| json.to_owned())
-}
-
-fn of_json(json: &str) -> Result<Format, switchyard_text::error::Foreign> {
+fn of_json(json: &str) -> Result<Format, Foreign> {
     let has = |member: &str| json.starts_with('{') && json.contains(&format!("\"{member}\""));
-    if has("switchyard-jobs") || json.trim_start_matches(['{', ' ', '\n']).starts_with("\"format\"") {
+    if has("switchyard-jobs") {
         return Ok(Format::Json);
     }
     if has("profiles") || has("profile") && has("subtime") {
         return Ok(Format::Batsim);
     }
     let is_own = has("submit_s") && has("each");
-    kind::misplaced(json)
-        .or_else(|| unsupported::json(json))
-        .map_or(Ok(if is_own { Format::Json } else { Format::Batsim }), Err)
+    unsupported::json(json).map_or(Ok(if is_own { Format::Json } else { Format::Batsim }), Err)
 }
 
 /// Detects a table or a sacct dump, if the text has a header that describes jobs.
@@ -112,13 +107,18 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
         return Err(ReadError::SemicolonFields { file: file.to_owned(), line: number, found: shown(line) });
     }
     let numbers = line.split_whitespace().filter_map(number::any).count();
-    if numbers >= 15 || starts_with_number && line.split_whitespace().count() >= 5 && !line.contains(',') {
+    let words = line.split_whitespace().count();
+    let is_row = starts_with_number && words >= 5 && !line.contains(',');
+    if numbers >= 15 || is_row && 2 * numbers > words {
         return Ok(Format::Swf);
+    }
+    if starts_with_number && line.split_whitespace().any(|word| ["PD", "R", "CG"].contains(&word)) {
+        return Err(ReadError::other_kind(file, NO_SQUEUE_HEADER));
     }
     if number > 1 && head.trim_start().starts_with(';') {
         return Ok(Format::Swf); // a header above it: the reader says what is wrong with the line
     }
-    if line.split([',', ';', '\t']).count() >= 3 {
+    if is_row || line.split([',', ';', '\t']).count() >= 3 {
         if starts_with_number {
             return Err(ReadError::other_kind(file, NO_HEADER));
         }
@@ -136,6 +136,21 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
         });
     }
     Err(ReadError::UnknownFormat { file: file.to_owned(), line: number, found: shown(line) })
+}
+
+/// Whether the lines are like `P1: Arrival = 0, Burst = 4`.
+fn has_labeled_values(head: &str) -> bool {
+    let is_labeled = |line: &str| {
+        let parts = || line.split([':', '=']);
+        let is_pair = |(label, value): &(&str, &str)| {
+            label.trim_end().ends_with(char::is_alphabetic)
+                && value.trim_start().starts_with(char::is_numeric)
+        };
+        let key = heading::key(line);
+        parts().zip(parts().skip(1)).filter(is_pair).count() >= 2
+            && (key.contains("arriv") || key.contains("burst"))
+    };
+    head.lines().rfind(|line| !line.trim().is_empty()).is_some_and(is_labeled)
 }
 
 /// Whether the line is like `P1 0 5`: a name or a number, and a few more numbers.

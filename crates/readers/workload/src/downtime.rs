@@ -64,12 +64,7 @@ pub enum Table {
 }
 
 impl Table {
-    /// Detects the table from the first bytes of a file. Returns `None` for any other kind of file.
-    pub fn of(bytes: &[u8]) -> Option<Table> {
-        Table::of_head(Source::open("", Box::new(bytes)).ok()?.head())
-    }
-
-    pub(crate) fn of_head(head: &str) -> Option<Table> {
+    pub(crate) fn of(head: &str) -> Option<Table> {
         Table::of_names(&layout(head)?.names)
     }
 
@@ -236,9 +231,9 @@ impl Downtime {
     ///
     /// # Errors
     /// When the file is neither table, or a row is invalid.
-    pub fn read(name: &str, bytes: &[u8]) -> Result<Downtime, ReadError> {
+    pub fn read(name: &str, text: &str) -> Result<Downtime, ReadError> {
         let refusal = |kind, remedy| ReadError::other_kind(name, (kind, remedy));
-        let mut source = Source::open(name, Box::new(bytes))?;
+        let mut source = Source::of_text(name, text)?.non_empty()?;
         let found = layout(source.head()).and_then(|layout| Some((Table::of_names(&layout.names)?, layout)));
         let (table, layout) = found.ok_or_else(|| {
             refusal(

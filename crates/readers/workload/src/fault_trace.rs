@@ -30,11 +30,11 @@ fn place(names: &[String], wanted: &str) -> Option<usize> {
 /// Names the column that is missing, or the line and the column of an invalid cell.
 pub fn read(
     name: &str,
-    bytes: &[u8],
+    text: &str,
     fleet: &Fleet,
     first_submit: SimTime,
 ) -> Result<(Vec<RecordedFault>, Vec<String>), TableError> {
-    let mut source = Source::open(name, Box::new(bytes))?;
+    let mut source = Source::of_text(name, text)?.non_empty()?;
     let (layout, [node, start, end]) = columns(source.head())?;
     let is_in_days = |column| heading::parse(layout.name(column)).1 == DAY;
     let role = |column| match column {

@@ -19,7 +19,7 @@ const USAGE: &str = "maxrss maxvmsize maxpages maxdisk averss avecpu avevmsize a
 /// Words that don't change a name's meaning, unlike "predicted".
 const REAL: [&str; 7] = ["actual", "true", "real", "recorded", "measured", "observed", "total"];
 
-/// How much of a table [`read_keeping`](crate::read_keeping) keeps, apart from the jobs.
+/// How much of a table [`Opened::read_jobs`](crate::Opened::read_jobs) keeps, apart from the jobs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Keep {
     /// Only the jobs.

@@ -21,7 +21,7 @@
 //! [Standard Workload Format](https://www.cs.huji.ac.il/labs/parallel/workload/swf.html), the output of
 //! `sacct --parsable2`, tables with a header,
 //! [Batsim's JSON](https://batsim.readthedocs.io/en/latest/input-workload.html), and anything that [`write`](fn@write)
-//! produces. Any of them can be gzipped. Each row becomes a job, is skipped and counted under a [`SkipReason`], or
+//! produces. Any of them can be compressed. Each row becomes a job, is skipped and counted under a [`SkipReason`], or
 //! causes a [`ReadError`] that gives the line, the field, and what was expected and found:
 //!
 //! | what | Standard Workload Format | sacct |
@@ -79,6 +79,7 @@ mod kind;
 pub mod kubernetes;
 mod limits;
 pub mod openb;
+mod opened;
 mod plausible;
 mod profile;
 mod report;
@@ -94,10 +95,8 @@ mod workload;
 mod write;
 
 use std::fmt;
-use std::io::BufRead;
 use std::str::FromStr;
 
-use switchyard_text::Source;
 use thiserror::Error;
 
 pub use assumed_cpus::drop_assumed_cpus;
@@ -107,8 +106,9 @@ pub use fleet::{RecordedUse, fleet_for, guess_fleet};
 pub use generate::{Generator, Pace, Recipe, RecipeError, UnknownGenerator};
 pub use inflate::{DEMAND_MAX, InflateError, inflate, shuffled};
 pub use input_rows::Keep;
-pub use kind::{FileKind, kind_of};
+pub use kind::{FileKind, SUBMISSION_PAGE_MARK, SUBMISSION_TEXT_MARK, classify, kind_of};
 pub use limits::{LimitModel, LimitModelError, limit_by_partition};
+pub use opened::{Document, Opened, read_text};
 pub use profile::{Groups, Profile, Spread};
 pub use report::{ChangeKind, Entry, Place, Quirk, Report, SkipReason, Tally, Unmodelled};
 pub use scale::scale_to;
@@ -206,74 +206,5 @@ impl Default for ReadOptions {
 /// # Errors
 /// When the format isn't recognized, a line is malformed, or the trace has no jobs.
 pub fn read(name: &str, bytes: &[u8], options: &ReadOptions) -> Result<(Workload, Report), ReadError> {
-    read_from(name, Box::new(bytes), options)
-}
-
-/// Reads a trace as a stream, so that a file of any size needs only enough memory for its jobs.
-///
-/// # Errors
-/// As [`read`], and when `input` can't be read.
-pub fn read_from<'a>(
-    name: &str,
-    input: Box<dyn BufRead + 'a>,
-    options: &ReadOptions,
-) -> Result<(Workload, Report), ReadError> {
-    read_keeping(name, input, options, Keep::Nothing)
-}
-
-/// Like [`read_from`], but a table or a sacct dump also yields an [`input_table`](Workload::input_table).
-///
-/// # Errors
-/// As [`read_from`].
-pub fn read_keeping<'a>(
-    name: &str,
-    input: Box<dyn BufRead + 'a>,
-    options: &ReadOptions,
-    keep: Keep,
-) -> Result<(Workload, Report), ReadError> {
-    let mut source = Source::open(name, input)?;
-    let format = match options {
-        ReadOptions { format: Some(format), .. } => *format,
-        ReadOptions { columns: Some(columns), .. } if columns.iter().any(|column| column.contains('=')) => {
-            Format::Csv
-        }
-        ReadOptions { columns: Some(_), .. } => Format::Sacct,
-        ReadOptions { delimiter: Some(delimiter), .. } => detect::separated(source.head(), delimiter),
-        _ => detect::format_of(name, source.head())?,
-    };
-    let mut report = Report { format: Some(format), ..Report::default() };
-    let workload = match format {
-        Format::Swf => swf::read(&mut source, options, &mut report)?,
-        Format::Batsim => batsim::read(&mut source, &mut report)?,
-        Format::Sacct if slurm_json::recognises(source.head()) => {
-            slurm_json::read(&mut source, options, &mut report)?
-        }
-        Format::Sacct => sacct::read(&mut source, options, keep, &mut report)?,
-        Format::Csv if options.columns.is_none() && gpu_traces::recognizes(source.head()) => {
-            gpu_traces::read(&mut source, options, &mut report)?
-        }
-        Format::Csv => table::read(&mut source, options, keep, &mut report)?,
-        Format::Json => json::read(&mut source, &mut report)?,
-    };
-    if let Some((lines, first)) = source.not_utf8() {
-        report.changed.add_many(ChangeKind::NotUtf8, lines, Place::Line(first), None);
-    }
-    if workload.jobs.is_empty() {
-        return Err(ReadError::NoJobs { file: name.to_owned(), why: why_none(&report) });
-    }
-    plausible::warn(&workload, &mut report);
-    Ok((workload, report))
-}
-
-fn why_none(report: &Report) -> String {
-    let reasons: Vec<_> = report
-        .skipped
-        .iter()
-        .map(|(reason, entry)| {
-            let example = entry.example.as_ref().filter(|_| reason == SkipReason::Damaged);
-            let cause = example.map_or_else(String::new, |error| format!(", as in {error}"));
-            format!("skipped {} ({}{cause})", report::rows(entry.count), reason.sentence())
-        })
-        .collect();
-    if reasons.is_empty() { String::new() } else { format!(": {}", reasons.join("; ")) }
+    Opened::open(name, bytes)?.read_jobs(options, Keep::Nothing)
 }

@@ -76,12 +76,7 @@ pub(crate) fn read(
         delimiter: Some(SEPARATOR.to_owned()),
         ..options.clone()
     };
-    let workload = sacct::read(
-        &mut Source::open(&file, Box::new(rows.as_bytes()))?,
-        &options,
-        crate::Keep::Nothing,
-        report,
-    );
+    let workload = sacct::read(&mut Source::of_text(&file, rows)?, &options, crate::Keep::Nothing, report);
     let line_of = |row: u64| lines.get(row.saturating_sub(1) as usize).copied().unwrap_or(row);
     report.skipped = moved(&report.skipped, &line_of);
     report.changed = moved(&report.changed, &line_of);

@@ -1,6 +1,5 @@
 //! Files of kinds that aren't read as jobs: what each is, and what to do with it.
 
-use switchyard_text::ReadError;
 use switchyard_text::binary::{ORIGINAL, SAVE, TABLE};
 use switchyard_text::error::Foreign;
 
@@ -28,15 +27,9 @@ const GRID_ENGINE: Foreign = (
     "a Grid Engine (SGE) accounting file",
     "convert it to CSV with the columns submission_time, start_time, end_time and slots",
 );
-const SITE: Foreign = (ReadError::SITE_FILE, "pass it with --site, together with a job trace");
-const SCENARIO: Foreign = ("a scenario", "run it with switchyard run");
 
 /// JSON formats, each recognized by strings that must all occur.
-const JSON: [(&[&str], Foreign); 15] = [
-    (&["\"steps\"", "\"scenario\""], ("a lab", "run it with switchyard lab")),
-    (&["\"version\"", "\"interventions\""], SCENARIO),
-    (&["\"version\"", "\"workload\""], SCENARIO),
-    (&["\"version\"", "\"replicas\""], SCENARIO),
+const JSON: [(&[&str], Foreign); 6] = [
     (
         &["\"subtime\"", "\"req_ops\""],
         (
@@ -56,11 +49,6 @@ const JSON: [(&[&str], Foreign); 15] = [
     ),
     (&["\"cell_type\""], ("a Jupyter notebook", ORIGINAL)),
     (&["\"traceEvents\""], ("a Perfetto trace", ORIGINAL)),
-    (&["\"partitions\"", "\"name\""], SITE),
-    (&["\"associations\""], SITE),
-    (&["\"reservations\""], SITE),
-    (&["\"licences\""], SITE),
-    (&["\"qos\": ["], SITE),
 ];
 const TEXT: [(&[&str], Foreign); 23] = [
     (&[";E;", "qtime="], PBS),
@@ -95,10 +83,14 @@ fn by_marks(head: &str, kinds: &[(&[&str], Foreign)]) -> Option<Foreign> {
     kinds.iter().find(|(marks, _)| marks.iter().all(|mark| head.contains(mark))).map(|(_, kind)| *kind)
 }
 
+pub(crate) fn is_json_lines(head: &str) -> bool {
+    let is_object = |line: &&str| line.starts_with('{') && line.trim_end().ends_with('}');
+    head.lines().take(2).filter(is_object).count() == 2
+}
+
 /// Identifies a text that begins with `{` or `[`.
 pub(crate) fn json(head: &str) -> Option<Foreign> {
-    let is_object = |line: &&str| line.starts_with('{') && line.trim_end().ends_with('}');
-    if head.lines().take(2).filter(is_object).count() == 2 {
+    if is_json_lines(head) {
         return Some((
             "JSON Lines",
             "convert it to CSV, for example with switchyard convert FILE -o jobs.csv or pandas.read_json(FILE, lines=True).to_csv('jobs.csv')",
@@ -128,8 +120,8 @@ pub(crate) fn text(head: &str) -> Option<Foreign> {
         None
     } else if words().any(is_job_id) && words().any(is_state) {
         Some((
-            "sacct output without --parsable2 and without a header",
-            "export it with sacct --parsable2, or add a header line such as JobID Submit Start End NCPUS",
+            "sacct or squeue output without a header",
+            "include the header, or export the jobs with sacct --parsable2",
         ))
     } else if first.matches(':').count() >= 42 {
         Some(GRID_ENGINE)

@@ -62,8 +62,8 @@ pub struct Catalog(Vec<Incident>);
 impl Catalog {
     /// # Errors
     /// When the file is invalid, or duplicates another incident's ID or canary.
-    pub fn add(&mut self, file: &str, bytes: &[u8]) -> Result<(), String> {
-        let new = Incident::read(bytes).map_err(|problem| format!("{file}: {problem}"))?;
+    pub fn add(&mut self, file: &str, text: &str) -> Result<(), String> {
+        let new = Incident::read(text).map_err(|problem| format!("{file}: {problem}"))?;
         if let Some(other) = self.0.iter().find(|other| other.id == new.id || other.canary == new.canary) {
             return Err(format!(
                 "{file}: its id or canary is already used by {} ({}); both must be unique",

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, scenario_syntax};
-use switchyard_text::{plain_json, text_of};
+use switchyard_text::json;
 
 use crate::{Action, Component, Target, rules};
 
@@ -238,24 +238,15 @@ pub fn says_yes(reply: &str) -> bool {
 }
 
 impl Incident {
-    /// Whether a file looks like an incident, valid or not.
-    pub fn is_incident(bytes: &[u8]) -> bool {
-        let is_small_text = bytes.len() <= MOST_BYTES && !bytes.starts_with(b"\x1f\x8b");
-        is_small_text
-            && text_of("", bytes)
-                .is_ok_and(|text| text.contains("\"incident\"") && text.contains("\"canary\""))
-    }
-
     /// Reads and validates an incident file, leaving the placeholders in its texts.
     ///
     /// # Errors
     /// With the place of the first mistake, or the rule that it breaks.
-    pub fn read(bytes: &[u8]) -> Result<Incident, String> {
-        if bytes.len() > MOST_BYTES {
+    pub fn read(text: &str) -> Result<Incident, String> {
+        if text.len() > MOST_BYTES {
             return Err(format!("an incident file must be at most {} KiB", MOST_BYTES / 1024));
         }
-        let text = text_of("the file", bytes).map_err(|error| error.to_string())?;
-        let incident = Incident::parse(&plain_json(&text), &Target::example())?;
+        let incident = Incident::parse(&json::plain_json(text), &Target::example())?;
         if incident.version != VERSION {
             return Err(format!(
                 "the incident file has version {}, but this program only reads version {VERSION}",
@@ -282,9 +273,8 @@ impl Incident {
             ("\"$account\"", format!("\"{}\"", target.account)),
         ];
         let filled = values.iter().fold(text.to_owned(), |text, (key, value)| text.replace(key, value));
-        let incident: Incident = serde_json::from_str(&filled).map_err(|error| {
-            format!("line {}: {}", error.line(), switchyard_text::json_problem::json_problem(&filled, &error))
-        })?;
+        let incident: Incident =
+            json::parse(&filled).map_err(|error| format!("line {}: {}", error.line, error.problem))?;
         Ok(Incident { text: text.into(), ..incident })
     }
 

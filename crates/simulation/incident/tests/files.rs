@@ -8,7 +8,7 @@ use switchyard_incident::{
 
 fn catalog() -> Catalog {
     let mut catalog = Catalog::default();
-    BUILT_IN.iter().for_each(|(name, text)| catalog.add(name, text.as_bytes()).unwrap());
+    BUILT_IN.iter().for_each(|(name, text)| catalog.add(name, &text).unwrap());
     catalog
 }
 
@@ -108,10 +108,10 @@ fn each_broken_rule_is_named() {
     for (place, value, words) in changes {
         let mut file: Value = serde_json::from_str(BUILT_IN[0].1).unwrap();
         *file.pointer_mut(place).unwrap() = value;
-        let problem = Incident::read(file.to_string().as_bytes()).unwrap_err();
+        let problem = Incident::read(&file.to_string()).unwrap_err();
         assert!(problem.contains(words), "{place}: {problem}");
     }
-    assert!(catalog().add("copy.json", BUILT_IN[0].1.as_bytes()).unwrap_err().contains("must be unique"));
+    assert!(catalog().add("copy.json", &BUILT_IN[0].1).unwrap_err().contains("must be unique"));
 }
 
 #[test]
@@ -119,15 +119,21 @@ fn a_file_is_the_same_however_it_was_saved() {
     let text = BUILT_IN[3].1;
     let wide: Vec<u8> =
         format!("\u{feff}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let digest =
-        |bytes: &[u8]| format!("{:?}", Case::new(&Incident::read(bytes).unwrap(), 3).unwrap().faults());
+    let digest = |bytes: &[u8]| {
+        format!(
+            "{:?}",
+            Case::new(&Incident::read(&switchyard_text::text_of("", bytes).unwrap()).unwrap(), 3)
+                .unwrap()
+                .faults()
+        )
+    };
     assert_eq!(digest(&wide), digest(text.as_bytes()));
 }
 
 #[test]
 fn seeds_pick_incidents_evenly_and_tickets_survive_new_incidents() {
     let (all, mut fewer) = (catalog(), Catalog::default());
-    BUILT_IN[..3].iter().for_each(|(name, text)| fewer.add(name, text.as_bytes()).unwrap());
+    BUILT_IN[..3].iter().for_each(|(name, text)| fewer.add(name, &text).unwrap());
     for incident in all.all() {
         let drawn = (0..200 * all.all().len() as u64)
             .filter(|seed| all.find(Ticket::any(*seed)).unwrap().id == incident.id)

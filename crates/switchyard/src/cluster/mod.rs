@@ -121,12 +121,8 @@ impl Cluster {
     /// When the action is unknown or impossible, such as killing a node that is down. Nothing changes in that case.
     pub fn inject(&mut self, action: impl Into<Value>) -> Result<(), Error> {
         let action = action.into().to_string();
-        let command: Command = serde_json::from_str(&action).map_err(|error| {
-            Error::setting(format!(
-                "invalid action {action}: {}",
-                switchyard_text::json_problem::json_problem(&action, &error)
-            ))
-        })?;
+        let command: Command = switchyard_text::json::parse(&action)
+            .map_err(|error| Error::setting(format!("invalid action {action}: {}", error.problem)))?;
         self.world.apply(command).map_err(|error| Error::setting(error.to_string()))
     }
 

@@ -45,8 +45,7 @@ impl Import {
     pub(super) fn site_files(&self) -> Vec<InputFile> {
         let mut all = self.by_age(|kind| matches!(kind, Kind::Site | Kind::Fleet | Kind::Refused(_)));
         let known = all.iter().filter(|entry| entry.kind == Some(Kind::Site));
-        let texts: Vec<_> =
-            known.map(|entry| (*entry, entry.file.text().unwrap_or_default().to_ascii_lowercase())).collect();
+        let texts: Vec<_> = known.map(|entry| (*entry, entry.text.to_ascii_lowercase())).collect();
         let lines = texts.iter().flat_map(|(_, text)| text.lines());
         let includes: Vec<_> =
             lines.filter_map(|line| line.trim().strip_prefix("include")?.split_whitespace().next()).collect();

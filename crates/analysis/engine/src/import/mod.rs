@@ -9,7 +9,6 @@ mod kind;
 mod moments;
 mod queues;
 mod reader;
-mod refusal;
 mod report;
 mod results;
 mod transfer;
@@ -17,7 +16,7 @@ mod transfer;
 pub use choice::is_whole;
 pub use guess::{Guess, SizeQuestion};
 pub use intent::{FleetChoice, ImportIntent};
-pub use kind::{Kind, Scope, is_lab};
+pub use kind::{Examined, Kind, Scope};
 pub use moments::Moments;
 pub use queues::QueueFiles;
 pub use reader::{Answer, Output, Reader, Reply, Request, Sites};
@@ -40,7 +39,10 @@ const CANCELED: &str = "Reading was canceled; open \"Your files\" again to conti
 /// An imported file that starts playing without asking the user.
 #[derive(Debug)]
 pub enum Play {
-    Lab(InputFile),
+    /// A lab with its text.
+    Lab(InputFile, String),
+    /// An incident with its text.
+    Incident(InputFile, String),
     Demand(InputFile, Result<Demand, String>),
     Scenario(Box<RunSource>),
 }
@@ -51,6 +53,10 @@ pub struct Entry {
     pub file: InputFile,
     /// `None` until the file has been examined.
     pub kind: Option<Kind>,
+    /// See [`Examined::text`].
+    pub text: String,
+    /// See [`Examined::note`].
+    pub note: Option<String>,
     /// Files that were added together share a batch number. Later batches have higher numbers.
     batch: u32,
     /// Whether the page added it as part of the sample.
@@ -148,7 +154,14 @@ impl Import {
                 Kind::Refused(format!("{name} is {size} MB, which exceeds the page's limit of 256 MB; use the command line instead"))
             });
             let is_sample = self.expected_samples.extract_if(.., |name| **name == *file.name).count() > 0;
-            self.entries.push(Entry { file, kind, batch: self.batch, is_sample });
+            self.entries.push(Entry {
+                file,
+                kind,
+                text: String::new(),
+                note: None,
+                batch: self.batch,
+                is_sample,
+            });
         }
         let size = |entry: &Entry| Some(entry.file.size).filter(|size| *size <= MOST_BYTES as u64);
         while self.entries.len() > MOST_FILES
@@ -246,8 +259,9 @@ impl Import {
         let answer = answer.map_err(|error| error.to_string());
         if let Some(entry) = self.entries.iter_mut().find(|entry| entry.kind.is_none()) {
             match answer {
-                Ok(Answer::Examined(checksums, kind)) => {
-                    let kind = *kind;
+                Ok(Answer::Examined(checksums, examined)) => {
+                    let kind;
+                    Examined { kind, text: entry.text, note: entry.note } = *examined;
                     entry.file.has_waits = matches!(&kind, Kind::Trace(trace) if trace.has_waits);
                     (entry.file.checksums, entry.kind) = (checksums, Some(kind));
                 }
@@ -292,8 +306,8 @@ impl Import {
         self.sites.set_files(self.site_files());
         self.queues.set_files(self.files_by_age(|kind| *kind == Kind::Queues));
         self.scenario =
-            self.by_age(|kind| *kind == Kind::Scenario).last().and_then(|Entry { file, .. }| {
-                Some((file.clone(), scenario_file::read(&file.name, &file.bytes)?.ok()?))
+            self.by_age(|kind| *kind == Kind::Scenario).last().and_then(|Entry { file, text, .. }| {
+                Some((file.clone(), scenario_file::read(&file.name, text).ok()?))
             });
     }
 
@@ -340,11 +354,16 @@ impl Import {
     }
 
     fn play(&mut self) -> Option<Play> {
-        let newest = self
-            .fresh()
-            .rfind(|entry| matches!(entry.kind, Some(Kind::Lab | Kind::Scenario | Kind::Demand(_))));
+        let newest = self.fresh().rfind(|entry| {
+            matches!(entry.kind, Some(Kind::Lab | Kind::Incident | Kind::Scenario | Kind::Demand(_)))
+        });
         match newest {
-            Some(Entry { kind: Some(Kind::Lab), file, .. }) => return Some(Play::Lab(file.clone())),
+            Some(Entry { kind: Some(Kind::Lab), file, text, .. }) => {
+                return Some(Play::Lab(file.clone(), text.clone()));
+            }
+            Some(Entry { kind: Some(Kind::Incident), file, text, .. }) => {
+                return Some(Play::Incident(file.clone(), text.clone()));
+            }
             Some(Entry { kind: Some(Kind::Demand(demand)), file, .. }) => {
                 return Some(Play::Demand(file.clone(), demand.clone()));
             }

@@ -1,17 +1,17 @@
 //! Reads the files that a visitor has opened. On the page, it runs in a web worker.
 
-use std::io::{self, BufReader, Read};
+use std::io::{self, Read};
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::grouped;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{Checksums, InputFile, checksums};
 use switchyard_inputs::slurm_conf::SiteImport;
-use switchyard_workload::{Keep, Report, Workload, guess_fleet, read_keeping};
+use switchyard_workload::{FileKind, Keep, Opened, Report, Workload, guess_fleet};
 
-use super::kind::{Kind, other_than_trace};
+use super::kind::{self, Examined, Kind};
 use super::transfer::{Receiver, send_jobs, send_table};
-use super::{FleetChoice, FleetOffer, QueueFiles, TraceReport, refusal};
+use super::{FleetChoice, FleetOffer, QueueFiles, TraceReport};
 use crate::prepared::Prepared;
 use crate::run_source::{JobSource, RunSource};
 
@@ -75,7 +75,7 @@ pub enum Output<'a> {
 
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Reply {
-    Examined(Checksums, Box<Kind>),
+    Examined(Checksums, Box<Examined>),
     Sites(Box<Sites>),
     Queues(QueueFiles),
     Described(FleetOffer),
@@ -88,7 +88,7 @@ pub enum Reply {
 /// A reply together with its chunks.
 #[derive(Debug)]
 pub enum Answer {
-    Examined(Checksums, Box<Kind>),
+    Examined(Checksums, Box<Examined>),
     Sites(Box<Sites>),
     Queues(QueueFiles),
     Described(FleetOffer),
@@ -120,9 +120,9 @@ impl Reader {
         Ok(match request {
             Request::Examine(file) => {
                 let file = InputFile { checksums: checksums(&file.bytes), ..file.clone() };
-                let kind =
-                    self.examine(&file, out).unwrap_or_else(|error| Kind::Refused(refusal::message(&error)));
-                Reply::Examined(file.checksums, Box::new(kind))
+                let examined =
+                    self.examine(&file, out).unwrap_or_else(|error| Kind::Refused(error.to_string()).into());
+                Reply::Examined(file.checksums, Box::new(examined))
             }
             Request::Sites(files) => Reply::Sites(Box::new(Sites::read(files))),
             Request::Queues(files) => Reply::Queues(QueueFiles::read(files.clone())?),
@@ -146,11 +146,12 @@ impl Reader {
         })
     }
 
-    fn examine(&mut self, file: &InputFile, out: Out<'_>) -> Result<Kind, Error> {
-        if let Some(kind) = other_than_trace(file)? {
-            return Ok(kind);
-        }
-        let (trace, report) = self.read(file, out)?;
+    fn examine(&mut self, file: &InputFile, out: Out<'_>) -> Result<Examined, Error> {
+        let opened = open(file, out)?;
+        let (trace, report) = match opened.kind.clone()? {
+            FileKind::Jobs(_) => self.read(file, opened)?,
+            other => return kind::examine(file, other, opened.source),
+        };
         let offer = |choice| {
             let source = match choice {
                 FleetChoice::Derived => RunSource::guessed(file.clone(), Some(guess_fleet(trace)), 0),
@@ -159,7 +160,7 @@ impl Reader {
             Some(FleetOffer::of(choice, &Prepared::of_trace(&source, trace.clone()).ok()?))
         };
         let fleets = [FleetChoice::Derived, FleetChoice::Yard].into_iter().filter_map(offer).collect();
-        Ok(Kind::Trace(TraceReport::of(&file.name, trace, report, fleets)))
+        Ok(Kind::Trace(TraceReport::of(&file.name, trace, report, fleets)).into())
     }
 
     fn prepare(&mut self, source: &RunSource, out: Out<'_>) -> Result<Prepared, Error> {
@@ -167,19 +168,16 @@ impl Reader {
             (JobSource::File(file), Some((read, trace, report))) if *read == file.checksums => {
                 (trace, report)
             }
-            (JobSource::File(file), _) => self.read(file, out)?,
+            (JobSource::File(file), _) => self.read(file, open(file, out)?)?,
             (JobSource::Snapshot(files), _) => return Prepared::of_snapshot(files, source.clock),
             _ => return Err(Error::Scenario("this run has no files".to_owned())),
         };
         Prepared::of_trace(source, source.for_queues(trace.clone(), report))
     }
 
-    fn read(&mut self, file: &InputFile, out: Out<'_>) -> Result<(&Workload, &Report), Error> {
+    fn read(&mut self, file: &InputFile, opened: Opened<'_>) -> Result<(&Workload, &Report), Error> {
         self.last = None;
-        let input =
-            BufReader::with_capacity(PIECE, Watched { rest: &file.bytes, all: file.bytes.len(), out });
-        let (trace, report) =
-            read_keeping(&file.name, Box::new(input), &InputFile::options(), Keep::Columns)?;
+        let (trace, report) = opened.read_jobs(&InputFile::options(), Keep::Columns)?;
         if report.jobs > MOST_JOBS {
             let (jobs, most) = (grouped(report.jobs), grouped(MOST_JOBS));
             return Err(file.invalid(&format!(
@@ -189,6 +187,11 @@ impl Reader {
         let (_, trace, report) = self.last.insert((file.checksums, trace, report));
         Ok((trace, report))
     }
+}
+
+fn open<'a>(file: &'a InputFile, out: Out<'a>) -> Result<Opened<'a>, Error> {
+    let input = Watched { rest: &file.bytes, all: file.bytes.len(), out };
+    Ok(Opened::open(&file.name, io::BufReader::with_capacity(PIECE, input))?)
 }
 
 /// A reader that reports its progress.

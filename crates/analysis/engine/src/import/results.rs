@@ -99,7 +99,8 @@ impl Import {
 
     /// The hardware from the newest hardware file.
     pub fn hardware(&self) -> Option<Hardware> {
-        kind::hardware_of(&self.by_age(|kind| matches!(kind, Kind::Hardware(_))).last()?.file).ok()
+        let newest = self.by_age(|kind| matches!(kind, Kind::Hardware(_))).pop()?;
+        kind::hardware_of(&newest.file, &newest.text).ok()
     }
 
     /// The traces that were dropped, oldest first.

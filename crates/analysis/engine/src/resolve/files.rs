@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use switchyard_format::counted;
-use switchyard_inputs::open::{HAS_READERS, Opened};
+use switchyard_inputs::open::HAS_READERS;
 use switchyard_inputs::options::InputArgs;
 use switchyard_inputs::site_files::{policy_of, site_of};
 use switchyard_inputs::{Error, Session, conf, demand, downtime, load, open, pod_input, queues, refuse};
@@ -16,9 +16,8 @@ use switchyard_settings::{PolicySpec, RunSpec};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_site::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
 use switchyard_site::slurm_conf::SlurmConf;
-use switchyard_workload::{
-    Keep, ReadOptions, Report, Workload, drop_assumed_cpus, fault_trace, read_keeping,
-};
+use switchyard_text::Source;
+use switchyard_workload::{Keep, Opened, ReadOptions, Report, Workload, drop_assumed_cpus, fault_trace};
 
 use super::{Inputs, Trace};
 use crate::prepared::with_legacy_environment;
@@ -33,7 +32,7 @@ pub struct Files {
     conf: Option<Arc<SlurmConf>>,
     trace: Option<Arc<Trace>>,
     /// The trace's files, if they are open already. A pipe can't be opened twice.
-    opened: Option<Vec<Opened>>,
+    opened: Option<Vec<Opened<'static>>>,
 }
 
 impl Files {
@@ -69,13 +68,14 @@ impl Files {
             return Ok(Files { scenario: Some(scenario), ..Files::default() });
         };
         let path = path.parent().unwrap_or(Path::new("")).join(&**file);
-        let (name, bytes) = (open::name_of(&path), session.table_of(&path)?);
+        let (name, text) = (open::name_of(&path), session.table_of(&path)?);
         session.expect_schedulers(scenario.policies.iter().any(Policy::reads_columns));
         // An intervention can set a script at any time.
-        let (mut workload, mut report) = read_keeping(&name, Box::new(&bytes[..]), options, Keep::Columns)?;
+        let (mut workload, mut report) =
+            Opened::new(Source::of_text(&name, &*text)?).read_jobs(options, Keep::Columns)?;
         load::report_jobs(&name, &workload, &mut report, session);
         fit_to_queues(&mut workload, &report, scenario.queues.as_ref().map(Arc::as_ref), session);
-        let scenario = with_legacy_environment(scenario, &name, &bytes)?;
+        let scenario = with_legacy_environment(scenario, &name, &text, report.format)?;
         Ok(Files { scenario: Some(scenario), trace: Some(Arc::new(Trace::of(workload))), ..Files::default() })
     }
 
@@ -231,12 +231,12 @@ impl Inputs for Files {
     }
 }
 
-fn open_trace(input: &InputArgs, session: &mut Session) -> Result<Vec<Opened>, Error> {
+fn open_trace(input: &InputArgs, session: &mut Session) -> Result<Vec<Opened<'static>>, Error> {
     input.trace.iter().map(|path| session.open(path)).collect()
 }
 
 fn read_trace(
-    mut files: Vec<Opened>,
+    mut files: Vec<Opened<'static>>,
     RunRequest { input, spec, .. }: &RunRequest,
     fleet: Option<&FleetSpec>,
     mut queues: Option<&mut Queues>,
@@ -247,8 +247,9 @@ fn read_trace(
     input.check_options(spec, has_pods)?;
 
     let (mut workload, report, pods, names) = if let Some(file) = files.pop_if(|_| !has_pods) {
-        let (workload, mut report) = load::read_with(&file.name, file.reader, &input.format, session.kept())?;
-        load::report_jobs(&file.name, &workload, &mut report, session);
+        let name = file.name().to_owned();
+        let (workload, mut report) = load::read(file, &input.format, session.kept())?;
+        load::report_jobs(&name, &workload, &mut report, session);
         (workload, report, None, Names::default())
     } else {
         let request = pod_input::Request {

@@ -7,16 +7,12 @@ use std::path::PathBuf;
 
 use switchyard_forecast::LiveCluster;
 use switchyard_inputs::options::SlurmArgs;
-use switchyard_inputs::site_files::{SiteFiles, is_site_file, policy_of};
-use switchyard_inputs::{Error, Session, conf, open};
+use switchyard_inputs::site_files::{SiteFiles, policy_of};
+use switchyard_inputs::{Error, Session, conf};
 use switchyard_model::JobId;
-use switchyard_site::snapshot::{SnapshotOptions, part_of};
-use switchyard_text::text_of;
-use switchyard_workload::{FileKind, kind_of};
+use switchyard_site::snapshot::SnapshotOptions;
+use switchyard_workload::{Document, FileKind};
 pub use what_if::WhatIfArgs;
-
-/// The number of leading bytes used to detect a file's kind.
-const HEAD_BYTES: usize = open::HEAD_BYTES as usize;
 
 /// Parses a UTC offset such as `+0100` into seconds.
 pub fn offset(text: &str) -> Result<i32, String> {
@@ -29,21 +25,15 @@ pub fn offset(text: &str) -> Result<i32, String> {
     }
 }
 
-/// The name and content of each file.
-pub fn files_at(paths: &[PathBuf], session: &Session) -> Result<Vec<(String, Vec<u8>)>, Error> {
-    paths.iter().map(|path| Ok((open::name_of(path), session.bytes_of(path)?))).collect()
-}
-
-/// Whether a file is a snapshot, a dump, or part of one.
-pub fn is_snapshot(name: &str, bytes: &[u8]) -> bool {
-    let head = text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).or_else(|_| text_of(name, bytes));
-    head.is_ok_and(|head| part_of(&head).is_some())
+/// Reads and recognizes each file.
+pub fn files_at(paths: &[PathBuf], session: &Session) -> Result<Vec<Document>, Error> {
+    paths.iter().map(|path| session.document_of(path)).collect()
 }
 
 /// Reads a cluster from `files`, which were found at `paths` unless they are built in or piped.
 pub fn read_files(
     paths: &[PathBuf],
-    mut files: Vec<(String, Vec<u8>)>,
+    mut files: Vec<Document>,
     slurm: &SlurmArgs,
     utc_offset: Option<i32>,
     session: &Session,
@@ -54,7 +44,6 @@ pub fn read_files(
         utc_offset,
         ..SnapshotOptions::default()
     };
-    let files: Vec<(&str, &[u8])> = files.iter().map(|(name, bytes)| (name.as_str(), &bytes[..])).collect();
     Ok(LiveCluster::read_with(&files, given, options)?)
 }
 
@@ -62,7 +51,7 @@ pub fn read_files(
 pub fn given_conf(
     slurm: &SlurmArgs,
     paths: &[PathBuf],
-    files: &mut Vec<(String, Vec<u8>)>,
+    files: &mut Vec<Document>,
     session: &Session,
 ) -> Result<SiteFiles, Error> {
     let mut given = SiteFiles::default();
@@ -77,24 +66,16 @@ pub fn given_conf(
 
 /// Removes a `slurm.conf` from `files`, so that it can be read with its neighbors on disk. If parts of it
 /// were given from other directories, it stays, and the files are read as a set.
-fn take_conf<'a>(
-    paths: &'a [PathBuf],
-    files: &mut Vec<(String, Vec<u8>)>,
-    session: &Session,
-) -> Option<&'a PathBuf> {
+fn take_conf<'a>(paths: &'a [PathBuf], files: &mut Vec<Document>, session: &Session) -> Option<&'a PathBuf> {
     let is_conf = |place: &usize| {
-        let (name, bytes) = &files[*place];
-        text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).is_ok_and(|head| {
-            part_of(&head).is_none() && !head.trim_start().starts_with('{') && is_site_file(name, &head)
-        })
+        matches!(files[*place].kind, Ok(FileKind::SlurmConf | FileKind::GresConf | FileKind::TopologyConf))
     };
     let confs: Vec<usize> = (0..paths.len()).filter(is_conf).collect();
     let (beside, mains): (Vec<usize>, Vec<usize>) =
-        confs.iter().partition(|place| matches!(&*files[**place].0, "gres.conf" | "topology.conf"));
+        confs.iter().partition(|place| matches!(&*files[**place].name, "gres.conf" | "topology.conf"));
     let [main] = mains[..] else { return None };
-    let (path, (name, bytes)) = (&paths[main], &files[main]);
-    let is_main = name == "slurm.conf" || matches!(kind_of(name, bytes), Ok(FileKind::SlurmConf));
-    if !is_main
+    let path = &paths[main];
+    if files[main].kind != Ok(FileKind::SlurmConf)
         || !session.is_file(path)
         || beside.iter().any(|place| paths[*place].parent() != path.parent())
     {

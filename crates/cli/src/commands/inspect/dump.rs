@@ -1,6 +1,6 @@
 //! `switchyard inspect` for a `kubectl` dump.
 
-use std::io::BufRead;
+use switchyard_text::Source;
 
 use serde_json::json;
 use switchyard_workload::kubernetes::{Dump, DumpSummary};
@@ -8,9 +8,10 @@ use switchyard_workload::kubernetes::{Dump, DumpSummary};
 use crate::failure::Failure;
 use crate::show;
 
-pub(super) fn page(name: &str, input: Box<dyn BufRead + '_>, as_json: bool) -> Result<String, Failure> {
+pub(super) fn page(source: &mut Source<'_>, as_json: bool) -> Result<String, Failure> {
     let mut dump = Dump::default();
-    dump.add(name, input)?;
+    dump.add(source)?;
+    let name = source.file();
     let (summary, notes) = (dump.summary(), dump.cautions());
     if as_json {
         let mut page = json!(summary);

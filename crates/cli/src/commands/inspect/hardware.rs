@@ -83,19 +83,8 @@ pub(super) fn resembles_preset(word: &str) -> bool {
     word.len() >= 3 && Hardware::PRESETS.iter().any(|preset| preset.contains(&word))
 }
 
-/// Whether a file starts like a hardware file. This doesn't parse it, so that a broken one gets the right error.
-pub(super) fn looks_like_hardware(name: &str, head: &[u8]) -> bool {
-    let text = switchyard_text::text_of(name, head).unwrap_or_default();
-    let json = switchyard_text::plain_json(&text);
-    let has = |keys: &[&str]| keys.iter().any(|key| json.contains(&format!("\"{key}\"")));
-    json.trim_start().starts_with('{')
-        && has(&["base", "interconnect", "tflops"])
-        && !has(&["jobs", "classes", "items", "kind", "workload", "hardware", "profiles", "meta"])
-}
-
-pub(super) fn read(name: &str, bytes: &[u8]) -> Result<Hardware, Failure> {
-    let text = switchyard_text::text_of(name, bytes)?;
-    Hardware::from_json(&switchyard_text::plain_json(&text))
+pub(super) fn read(name: &str, text: &str) -> Result<Hardware, Failure> {
+    Hardware::from_json(&switchyard_text::json::plain_json(text))
         .map_err(|error| Failure::in_file(name, error.to_string()))
 }
 

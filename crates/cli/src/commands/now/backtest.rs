@@ -11,8 +11,8 @@ use switchyard_format::counted;
 use switchyard_inputs::load;
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_text::text_of;
-use switchyard_workload::{ReadOptions, read_from};
+use switchyard_text::invalid_note;
+use switchyard_workload::{Keep, ReadOptions};
 
 use super::NowArgs;
 use crate::exit::Exit;
@@ -25,8 +25,11 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
     let name = open::name_of(history);
     // Jobs that are still running held their nodes in the past, too.
     let options = ReadOptions { skip_damaged: true, ..ReadOptions::default() };
-    let workload =
-        load::reported(&name, read_from(&name, open::reader_of(history)?, &options)?, &mut session::new());
+    let workload = load::reported(
+        &name,
+        session::new().open(history)?.read_jobs(&options, Keep::Nothing)?,
+        &mut session::new(),
+    );
     let is_sample = switchyard_engine::recorded::is_sample(&workload);
     let backtest = Backtest::new(workload, site_files(args)?)?;
 
@@ -61,14 +64,11 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
 }
 
 fn site_files(args: &NowArgs) -> Result<SiteFiles, Failure> {
-    let mut files = Vec::new();
-    for path in &args.files {
-        files.push((open::name_of(path), open::bytes_of(path)?));
-    }
-    let given = given_conf(&args.slurm, &args.files, &mut files, &session::new())?;
-    let texts = files.iter().map(|(name, bytes)| text_of(name, bytes)).collect::<Result<Vec<_>, _>>()?;
-    let named: Vec<(&str, &str)> =
-        files.iter().zip(&texts).map(|((name, _), text)| (&**name, &**text)).collect();
+    let session = session::new();
+    let mut files = switchyard_engine::snapshot::files_at(&args.files, &session)?;
+    let given = given_conf(&args.slurm, &args.files, &mut files, &session)?;
+    session.say_all(files.iter().filter_map(|file| invalid_note(&file.name, &file.text)));
+    let named: Vec<(&str, &str)> = files.iter().map(|file| (&*file.name, &*file.text)).collect();
     let mut others = SiteFiles::read(&named)?;
     if given.conf.is_none() {
         return Ok(others);

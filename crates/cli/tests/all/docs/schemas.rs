@@ -147,7 +147,7 @@ fn the_scenario_schema_follows_the_parser() {
 #[test]
 fn the_lab_schema_follows_the_parser() {
     let root = schema("lab.schema.json");
-    Parser(|text| Lab::read(text.as_bytes()).expect_err(text)).check(&inlined(&root, &root), "");
+    Parser(|text| Lab::read(&text).expect_err(text)).check(&inlined(&root, &root), "");
 }
 
 #[test]
@@ -180,6 +180,6 @@ fn the_references_name_every_key_and_word() {
 #[test]
 fn a_lab_may_name_its_schema() {
     let text = text_of("traces/labs/backfill.json").replacen('{', r#"{"$schema": "lab.schema.json","#, 1);
-    assert!(switchyard_engine::import::is_lab(text.as_bytes()));
-    Lab::read(text.as_bytes()).unwrap();
+    assert_eq!(switchyard_workload::classify("", &text), Ok(switchyard_workload::FileKind::Lab));
+    Lab::read(&text).unwrap();
 }

@@ -181,7 +181,7 @@ fn the_moves_decide_the_score_whatever_digest_is_stored() {
 
 #[test]
 fn two_hundred_hand_ins_need_one_replay_for_each_distinct_run() {
-    let lab = Arc::new(Lab::read(LAB.as_bytes()).unwrap());
+    let lab = Arc::new(Lab::read(&LAB).unwrap());
     let replay =
         |path: &str| Transcript::replay(Arc::clone(&lab), &read_moves(&moves(path)).unwrap()).unwrap();
     assert_eq!(
@@ -206,7 +206,7 @@ fn a_stored_hand_in_of_version_1_still_verifies() {
 #[test]
 fn scripts_are_handed_in_and_scored_on_seeds_that_the_student_never_saw() {
     let file = text_of("traces/labs/own-scheduler.json").replace("\"jobs\": 600", "\"jobs\": 200");
-    let lab = Arc::new(Lab::read(file.as_bytes()).unwrap());
+    let lab = Arc::new(Lab::read(&file).unwrap());
     let shortest =
         "fn priority(job) { if job.gpus < 0 { 0 } else { -job.limit_minutes * job.gpus } } // </pre>, {";
     let mut page = Page::of(Arc::clone(&lab));
@@ -247,7 +247,7 @@ fn released_submissions_give_the_released_csv_and_are_written_as_before() {
 
 #[test]
 fn cached_runs_give_the_same_transcripts() {
-    let lab = Arc::new(Lab::read(LAB.replace("\"5 s\"", "\"20 min\"").as_bytes()).unwrap());
+    let lab = Arc::new(Lab::read(&LAB.replace("\"5 s\"", "\"20 min\"")).unwrap());
     let mut cache = RunCache::new(Arc::clone(&lab));
     for path in ["a0,a0,n", "a1,a1,n,a0", "a2,a0,n,a1", "t12,n,a1,n", "10:crash_node:n1,n,a1,n"] {
         let moves = read_moves(&moves(path)).unwrap();

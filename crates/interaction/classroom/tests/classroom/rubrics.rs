@@ -46,7 +46,7 @@ fn a_majority_for_an_edited_lab_decides_nothing() {
 
 #[test]
 fn only_the_wording_of_a_lab_may_differ() {
-    let id = |text: &str| fingerprint(&Lab::read(text.as_bytes()).unwrap());
+    let id = |text: &str| fingerprint(&Lab::read(&text).unwrap());
     for (old, new) in [
         ("Why?", "Warum?"),
         ("Node <failure>", "Other"),
@@ -116,7 +116,7 @@ fn every_built_in_lab_has_its_own_fingerprints() {
         else {
             continue;
         };
-        let now = fingerprint(&Lab::read(text_of(&format!("traces/labs/{file}")).as_bytes()).unwrap());
+        let now = fingerprint(&Lab::read(&text_of(&format!("traces/labs/{file}"))).unwrap());
         let line = lines().find(|line| line.split(' ').next() == Some(name));
         assert!(line.is_some_and(|line| line.ends_with(&now)), "add {now} to {name} in built_in_labs.txt");
     }

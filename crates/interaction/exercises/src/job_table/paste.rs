@@ -27,10 +27,7 @@ impl JobTable {
             })
         };
         let separator = b"\t|;,".iter().copied().find(is_used);
-        let lines = text
-            .trim_start_matches('\u{feff}')
-            .split(['\n', '\r'])
-            .filter(|line| line.contains(char::is_alphanumeric));
+        let lines = text.split(['\n', '\r']).filter(|line| line.contains(char::is_alphanumeric));
         let rows: Vec<Cells> = lines.map(|line| cells(line, separator)).collect();
         let mut lines: Vec<Vec<&str>> = rows.iter().map(|row| row.iter().collect()).collect();
         // Titles may come before the header, and totals after the jobs.

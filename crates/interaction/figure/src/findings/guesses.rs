@@ -26,7 +26,7 @@ impl Guesses {
     pub(super) fn new(attributes: &Attributes) -> Result<Guesses, FigureError> {
         let mut catalog = Catalog::default();
         for (file, text) in BUILT_IN {
-            catalog.add(file, text.as_bytes()).map_err(|problem| FigureError::new("figure", &problem))?;
+            catalog.add(file, text).map_err(|problem| FigureError::new("figure", &problem))?;
         }
         let ([answer, count], most) =
             (values(attributes, "settings", ["answer", "incidents"])?, catalog.all().len());

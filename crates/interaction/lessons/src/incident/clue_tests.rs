@@ -111,9 +111,9 @@ fn the_reported_symptom_is_not_a_missed_clue() {
 #[test]
 fn hints_lead_to_every_key_clue_without_typing() {
     let stored = [
-        &include_bytes!("../../../../../tests/compatibility/files/incident-database.json")[..],
-        include_bytes!("../../../../../tests/compatibility/files/incident-fabric.json"),
-        include_bytes!("../../../../../tests/compatibility/files/incident-undiagnosable.json"),
+        include_str!("../../../../../tests/compatibility/files/incident-database.json"),
+        include_str!("../../../../../tests/compatibility/files/incident-fabric.json"),
+        include_str!("../../../../../tests/compatibility/files/incident-undiagnosable.json"),
     ];
     for incident in incidents().into_iter().chain(stored.map(|file| Incident::read(file).unwrap())) {
         let (case, _, world) = reported(&incident);

@@ -43,7 +43,7 @@ impl Library {
         self.awaited.retain(|awaited| awaited != path);
         let next = bytes.map_err(|why| format!("{path}: {why}")).and_then(|bytes| match path {
             INDEX => paths_in(&bytes),
-            _ => self.catalog.add(path, &bytes).map(|()| Vec::new()),
+            _ => self.catalog.add(path, &String::from_utf8_lossy(&bytes)).map(|()| Vec::new()),
         });
         let next = next.map_err(|problem| self.problem = Some(problem)).unwrap_or_default();
         self.awaited.extend_from_slice(&next);

@@ -4,10 +4,10 @@ use serde::Deserialize;
 use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::Intent;
 use switchyard_engine::run_source::{JobSource, RunSource};
-use switchyard_engine::scenario_file::decode;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{RackId, SimDuration, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
+use switchyard_text::json;
 use switchyard_workload::{ReadOptions, read};
 
 use super::activity::Activity;
@@ -266,29 +266,25 @@ fn known_version<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<()
 impl Lab {
     /// # Errors
     /// When the file is invalid. The message locates the first problem and says how to fix it.
-    pub fn read(bytes: &[u8]) -> Result<Lab, String> {
-        Self::parse(bytes, false)
+    pub fn read(text: &str) -> Result<Lab, String> {
+        Self::parse(text, false)
     }
 
     /// Like [`Lab::read`], for a file that its author never sees, so errors have a step's number instead of its ID or line.
-    pub fn read_generated(bytes: &[u8]) -> Result<Lab, String> {
-        Self::parse(bytes, true)
+    pub fn read_generated(text: &str) -> Result<Lab, String> {
+        Self::parse(text, true)
     }
 
-    fn parse(bytes: &[u8], is_generated: bool) -> Result<Lab, String> {
-        if bytes.len() > MOST_BYTES {
+    fn parse(text: &str, is_generated: bool) -> Result<Lab, String> {
+        if text.len() > MOST_BYTES {
             return Err(format!(
                 "a lab file can be at most {} KiB; use fewer jobs or steps",
                 MOST_BYTES / 1024
             ));
         }
-        let text = decode(bytes);
-        let describe = if is_generated {
-            switchyard_text::json_problem::json_problem
-        } else {
-            switchyard_text::json_problem::json_message
-        };
-        let mut lab: Lab = serde_json::from_str(&text).map_err(|error| describe(&text, &error))?;
+        let text = json::plain_json(text);
+        let mut lab: Lab = json::parse(&text)
+            .map_err(|error| if is_generated { error.problem } else { error.to_string() })?;
         lab.text = text;
         check_source(&lab.source())?;
         if lab.steps.is_empty() {

@@ -110,7 +110,7 @@ fn only_a_metric_in_braces_is_replaced() {
 #[test]
 fn the_editor_names_a_step_by_its_number() {
     let text = documented_lab().replace("\"speed\": 5", "\"speed\": 0");
-    assert!(Lab::read_generated(text.as_bytes()).unwrap_err().starts_with("step 3: "));
+    assert!(Lab::read_generated(&text).unwrap_err().starts_with("step 3: "));
 }
 
 #[test]
@@ -259,8 +259,8 @@ fn the_documentation_lists_every_variable() {
 #[test]
 fn errors_give_a_location_and_a_fix() {
     let play = |text: &str| {
-        assert!(switchyard_engine::import::is_lab(text.as_bytes()));
-        let mut player = Player::new(Arc::new(Lab::read(text.as_bytes())?), None)?;
+        assert_eq!(switchyard_workload::classify("", &text), Ok(switchyard_workload::FileKind::Lab));
+        let mut player = Player::new(Arc::new(Lab::read(&text)?), None)?;
         [LabIntent::Answer(0), LabIntent::Press(0), LabIntent::Next, LabIntent::Next, LabIntent::Answer(1)]
             .iter()
             .try_for_each(|intent| player.press(intent))?;
@@ -287,17 +287,14 @@ fn errors_give_a_location_and_a_fix() {
         let said = play(&documented_lab().replace(old, new)).unwrap_err();
         assert!(said.starts_with(place) && said.contains(remedy), "{new}: {said}");
     }
-    assert!(!switchyard_engine::import::is_lab(text_of("traces/scenarios/leader-lost.json").as_bytes()));
     assert!(LabList::path_of("../index").is_err());
 }
 
 #[test]
 fn a_button_that_can_no_longer_work_leaves_a_free_step_unchanged() {
     let free = r#""id": "act", "run": {"speed": 1, "for": "1 min", "free": true}"#;
-    let text = format!("\u{feff}{}", documented_lab().replace(r#""id": "act""#, free));
-    let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert!(switchyard_engine::import::is_lab(&utf16));
-    let mut page = Page::of(Arc::new(Lab::read(&utf16).unwrap()));
+    let text = documented_lab().replace(r#""id": "act""#, free);
+    let mut page = Page::of(Arc::new(Lab::read(&text).unwrap()));
     page.press("Immediately").act(r#"{"crash_node":"n0"}"#);
     page.session.press(&LabIntent::Press(0), page.time.world()).unwrap();
     let effects = page.session.update(page.time.world()).unwrap();
@@ -310,7 +307,7 @@ fn a_button_that_can_no_longer_work_leaves_a_free_step_unchanged() {
 fn a_step_that_asks_for_the_baseline_opens_the_charts() {
     let text = text_of("traces/labs/priorities.json")
         .replace(r#""finished == 14""#, r#""finished == 14", "baseline": true"#);
-    let mut player = Player::new(Arc::new(Lab::read(text.as_bytes()).unwrap()), None).unwrap();
+    let mut player = Player::new(Arc::new(Lab::read(&text).unwrap()), None).unwrap();
     let charts = Intent::OpenTab(Tab::Charts);
     while player.step().id != "watch" {
         assert!(!player.outbox.contains(&charts));

@@ -182,7 +182,7 @@ impl Export {
                 return Err("a scenario can't hold two sides; share a link instead".to_owned());
             }
             File::Scenario => self.scenario().map_err(|error| error.to_string())?.to_json().into(),
-            File::Jobs => self.source.jobs_file().map_err(|error| error.to_string())?.into(),
+            File::Jobs => self.source.loaded_jobs_file().map_err(|error| error.to_string())?.into(),
         })
     }
 

@@ -139,7 +139,11 @@ impl FileList {
         });
         let scenario =
             self.scenario().filter(|_| matches!(self.scenario_source(), Some(Ok(_)))).map(|(file, _)| file);
-        let lab = self.entries().iter().rfind(|entry| entry.kind == Some(Kind::Lab)).map(|entry| &entry.file);
+        let lab = self
+            .entries()
+            .iter()
+            .rfind(|entry| matches!(entry.kind, Some(Kind::Lab | Kind::Incident)))
+            .map(|entry| &entry.file);
         let playable = lab.or(scenario).map(|file| Arc::clone(&file.name));
         let has_waits = self.trace().is_some_and(|trace| trace.has_waits);
         let configuration = self.configuration().map(|file| Arc::clone(&file.name));
@@ -165,7 +169,7 @@ impl FileList {
             .or_else(|| site.files.iter().find(|file| matches!(site.role(file), Role::Main)))
     }
 
-    fn row(&self, Entry { file, kind, .. }: &Entry) -> FileRow {
+    fn row(&self, Entry { file, kind, text, note, .. }: &Entry) -> FileRow {
         let in_snapshot = self.is_in_snapshot(file);
         let unused = |words: &str, action| (Standing::Unused, words.to_owned(), action);
         let (standing, role, action) = match kind {
@@ -204,7 +208,7 @@ impl FileList {
                     _ => unused("A scenario.", Some("Play")),
                 }
             }
-            Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
+            Some(Kind::Incident) => unused("An incident.", Some("Play")),
             Some(Kind::Lab) => unused("A lab.", Some("Play")),
             Some(Kind::Demand(_)) => unused("The demand curve of an inference service.", Some("Play")),
             Some(Kind::Queues) => match (self.queues(), self.queues_error()) {
@@ -215,7 +219,7 @@ impl FileList {
             Some(Kind::Hardware(title)) => {
                 (Standing::Used, format!("Hardware for a new cluster: {title}."), None)
             }
-            Some(Kind::Site | Kind::Fleet | Kind::Refused(_)) => self.site_row(file),
+            Some(Kind::Site | Kind::Fleet | Kind::Refused(_)) => self.site_row(file, text),
         };
         let kind = match kind {
             _ if standing == Standing::Refused => "Can't be used",
@@ -224,10 +228,11 @@ impl FileList {
             Some(Kind::Site) if self.configuration() == Some(file) => "Cluster and scheduler",
             _ => "",
         };
+        let role = note.iter().fold(role, |role, note| format!("{role} {note}"));
         FileRow { name: Arc::clone(&file.name), standing, role, kind, action }
     }
 
-    fn site_row(&self, file: &InputFile) -> Said {
+    fn site_row(&self, file: &InputFile, text: &str) -> Said {
         let site = match (self.sites().map(|sites| &sites.together), self.site_error()) {
             (Some(Ok(site)), _) => site,
             (_, Some(why)) if self.cluster_files().contains(file) => {
@@ -239,7 +244,7 @@ impl FileList {
                     }
                 };
             }
-            _ => return set_aside(file, None),
+            _ => return set_aside(file, text, None),
         };
         let words = match site.role(file) {
             _ if site.fleet_file.as_ref() == Some(file) => format!("Cluster: {}.", site.machines),
@@ -257,7 +262,7 @@ impl FileList {
                 let why = unused.map(|(_, why)| {
                     why.as_deref().unwrap_or("slurm.conf doesn't take its topology from this file")
                 });
-                return set_aside(file, why);
+                return set_aside(file, text, why);
             }
         };
         (Standing::Used, words, None)
@@ -354,8 +359,8 @@ impl FileList {
     }
 }
 
-fn set_aside(file: &InputFile, why: Option<&str>) -> Said {
-    let text = file.text().unwrap_or_default().to_ascii_lowercase();
+fn set_aside(file: &InputFile, text: &str, why: Option<&str>) -> Said {
+    let text = text.to_ascii_lowercase();
     let can_be_chosen = is_whole(file, &text) || text.trim_start().starts_with('{');
     let why = why.filter(|_| !can_be_chosen).unwrap_or("another file is used instead");
     (Standing::Unused, format!("Not used: {why}."), can_be_chosen.then_some("Use"))

@@ -88,7 +88,7 @@ impl FileList {
 
     fn is_played(&self, play: &Play, file: &InputFile) -> bool {
         match play {
-            Play::Lab(played) | Play::Demand(played, _) => played == file,
+            Play::Lab(played, _) | Play::Incident(played, _) | Play::Demand(played, _) => played == file,
             Play::Scenario(source) => {
                 let scenario = self.scenario().map(|(file, _)| file);
                 source.files().chain(scenario).any(|played| played.checksums == file.checksums)

@@ -3,7 +3,7 @@
 use switchyard_text::memory::has_room;
 
 use super::Problem;
-use super::unpack::{FREE_BYTES, RATIO_MAX};
+use switchyard_text::unpack::{FREE_BYTES, RATIO_MAX};
 
 /// Excel's maximum number of columns.
 const COLUMNS_MAX: usize = 16_384;

@@ -1,6 +1,6 @@
 //! Turns the formats that the page can't read into text that the shared readers know.
 //!
-//! zstd is decompressed as a stream. Parquet, xlsx and JSON records become CSV, so that one set of rules finds the
+//! Parquet, xlsx and JSON records become CSV, so that one set of rules finds the
 //! columns and units of every table.
 //!
 //! - **[Parquet](https://parquet.apache.org/):** Uncompressed, or with Snappy, gzip, zstd, LZ4 or Brotli. Timestamps,
@@ -25,84 +25,49 @@ mod grid;
 #[cfg(feature = "parquet")]
 mod parquet_file;
 mod records;
-mod unpack;
 mod workbook;
 mod xml;
 
-use std::io::{BufRead, Cursor, Read};
-use std::path::Path;
+use std::io::{Cursor, Read};
 
-use crate::{Error, Session, open};
+use switchyard_text::{Source, peek, unpack};
 
-pub(crate) use unpack::gzip_head;
-
-type Input = Box<dyn BufRead>;
+use crate::{Error, Session};
 
 /// Why a table can't be converted, as the rest of a sentence that starts with the file's name.
 type Problem = String;
 
+#[cfg(feature = "parquet")]
+use parquet_file::to_csv as parquet_to_csv;
+
 /// Only the command can be built without Parquet, so this says how to reinstall it.
 #[cfg(not(feature = "parquet"))]
-const NO_PARQUET: &str = "reading Parquet needs the `parquet` feature, which this build leaves out; save the table \
-    as CSV, or run `cargo install --locked --path crates/cli` in the repository to install all features";
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Table {
-    Parquet,
-    Workbook,
-    Records,
+fn parquet_to_csv(_: Vec<u8>) -> Result<(String, String), Problem> {
+    Err("reading Parquet needs the `parquet` feature, which this build leaves out; save the table as CSV, or run \
+        `cargo install --locked --path crates/cli` in the repository to install all features"
+        .to_owned())
 }
 
-impl Table {
-    fn of(head: &[u8]) -> Option<Table> {
-        if head.starts_with(b"PAR1") {
-            Some(Table::Parquet)
-        } else if head.starts_with(b"PK\x03\x04") {
-            Some(Table::Workbook)
-        } else {
-            records::begins(head).then_some(Table::Records)
+/// Opens a file as CSV if it is a table in another format, and otherwise as it is.
+pub(crate) fn open(name: &str, input: Box<dyn Read>, session: &Session) -> Result<Source<'static>, Error> {
+    let (head, input) = peek(name, unpack::decompressed(name, input)?)?;
+    let all = |input| unpack::read_up_to(name, input, Source::WHOLE_MAX_MIB);
+    let converted = if head.starts_with(b"PAR1") {
+        parquet_to_csv(all(input)?)
+    } else if head.starts_with(b"PK\x03\x04") {
+        let bytes = all(input)?;
+        if !workbook::is_workbook(&bytes) {
+            return Ok(Source::decode(name, Cursor::new(bytes))?);
         }
-    }
-}
-
-/// The content of a file, which is decompressed if it is zstd.
-pub(crate) fn decompressed(path: &Path, input: Input) -> Result<Input, Error> {
-    let (head, input) = open::peek(path, input)?;
-    if unpack::is_zstd(&head) { unpack::zstd(path, input) } else { Ok(input) }
-}
-
-/// The file as CSV if it is a table in another format, and otherwise as it is.
-pub(crate) fn as_text(path: &Path, input: Input, session: &mut Session) -> Result<Input, Error> {
-    let (head, input) = open::peek(path, input)?;
-    let (table, input) = match gzip_head(&head) {
-        Some(inner) => match Table::of(&inner) {
-            Some(table) => (table, unpack::gzip(path, input)),
-            None => return Ok(input),
-        },
-        None => match Table::of(&head) {
-            Some(table) => (table, input),
-            None => return Ok(input),
-        },
+        workbook::to_csv(&bytes)
+    } else {
+        let mut source = Source::decode(name, input)?;
+        if !records::begins(source.head()) {
+            return Ok(source);
+        }
+        records::to_csv(&source.whole()?)
     };
-    let bytes = open::rest_of(path, input)?;
-    let converted = match table {
-        Table::Workbook if !workbook::is_workbook(&bytes) => return Ok(Box::new(Cursor::new(bytes))),
-        Table::Workbook => workbook::to_csv(&bytes),
-        #[cfg(feature = "parquet")]
-        Table::Parquet => parquet_file::to_csv(bytes),
-        #[cfg(not(feature = "parquet"))]
-        Table::Parquet => Err(NO_PARQUET.to_owned()),
-        Table::Records => records::to_csv(&bytes),
-    };
-    let (csv, note) = converted.map_err(|problem| Error::invalid(path, &problem))?;
-    session.say(format!("{}: {note}", open::name_of(path)));
-    Ok(Box::new(Cursor::new(csv)))
-}
-
-/// The start of a stream, as far as it can be read.
-fn head_of(input: impl Read) -> Vec<u8> {
-    let mut head = Vec::new();
-    // Damage is reported when the whole file is read.
-    let _ = input.take(open::HEAD_BYTES).read_to_end(&mut head);
-    head
+    let (csv, note) = converted.map_err(|problem| Error::Invalid { file: name.to_owned(), problem })?;
+    session.say(format!("{name}: {note}"));
+    Ok(Source::of_text(name, csv)?)
 }

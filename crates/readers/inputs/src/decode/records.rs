@@ -6,9 +6,8 @@ use std::fmt;
 use serde::Deserializer as _;
 use serde::de::{self, SeqAccess, Visitor};
 use serde_json::{Deserializer, Map, Value};
-use switchyard_text::text_of;
-use switchyard_workload::kubernetes::is_dump;
-use switchyard_workload::{FileKind, Format, kind_of};
+use switchyard_site::snapshot::Part;
+use switchyard_workload::{FileKind, Format, classify};
 
 use super::grid::{Budget, Grid};
 use super::{Problem, cell};
@@ -20,12 +19,9 @@ const SLURM_KEYS: [&str; 5] =
     ["allocation_nodes", "batch_flag", "job_resources", "tres_alloc_str", "tres_req_str"];
 
 /// Whether a file that begins like this has records that no other reader takes.
-pub(super) fn begins(head: &[u8]) -> bool {
-    let is_json =
-        head.iter().take(4096).find(|byte| byte.is_ascii_graphic()).is_some_and(|byte| b"[{".contains(byte));
-    let Some(text) = is_json.then(|| text_of("", head).ok()).flatten() else { return false };
+pub(super) fn begins(text: &str) -> bool {
     let in_array = text.trim_start().strip_prefix('[');
-    let mut objects = Deserializer::from_str(in_array.unwrap_or(&text)).into_iter::<Record>();
+    let mut objects = Deserializer::from_str(in_array.unwrap_or(text)).into_iter::<Record>();
     let Some(Ok(first)) = objects.next() else { return false };
     let is_nested = |value: &Value| value.is_object() || value.is_array();
     let is_slurm = SLURM_KEYS.iter().any(|key| first.contains_key(*key))
@@ -33,8 +29,13 @@ pub(super) fn begins(head: &[u8]) -> bool {
         || ["jobs", "job_state", "submit_time", "time"]
             .iter()
             .any(|key| first.get(*key).is_some_and(is_nested));
-    let is_philly = kind_of("", head) == Ok(FileKind::Jobs(Format::Csv));
-    if is_slurm || is_philly || is_dump(head) {
+    // Philly's log and a dump can be lists too.
+    if is_slurm
+        || matches!(
+            classify("", text),
+            Ok(FileKind::Jobs(Format::Csv) | FileKind::Snapshot(Part::Kubernetes))
+        )
+    {
         return false;
     }
     if in_array.is_some() || text[objects.byte_offset()..].trim_start().starts_with('{') {
@@ -43,15 +44,14 @@ pub(super) fn begins(head: &[u8]) -> bool {
     // A lone object is a table of one row only if its keys are those of a job.
     let header = first.keys().map(String::as_str).collect::<Vec<_>>().join(",");
     !first.values().any(is_nested)
-        && matches!(kind_of("", header.as_bytes()), Ok(FileKind::Jobs(Format::Csv | Format::Sacct)))
+        && matches!(classify("", &header), Ok(FileKind::Jobs(Format::Csv | Format::Sacct)))
 }
 
 /// The table, and a note for the user.
-pub(super) fn to_csv(bytes: &[u8]) -> Result<(String, String), Problem> {
-    let text = text_of("it", bytes).map_err(|error| error.to_string())?;
-    let budget = Budget::for_file(bytes.len());
+pub(super) fn to_csv(text: &str) -> Result<(String, String), Problem> {
+    let budget = Budget::for_file(text.len());
     let mut table = Table { columns: BTreeMap::new(), header: Grid::new(budget), rows: Grid::new(budget) };
-    let mut json = Deserializer::from_str(&text);
+    let mut json = Deserializer::from_str(text);
     let read = if text.trim_start().starts_with('[') {
         json.deserialize_seq(&mut table).and_then(|()| json.end())
     } else {

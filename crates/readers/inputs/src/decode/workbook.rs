@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_workload::{FileKind, Format, ReadOptions, kind_of, read};
+use switchyard_workload::{FileKind, Format, Keep, ReadOptions, classify, read_text};
 
 use super::Problem;
 use super::cell::{self, NANOS_PER_DAY};
@@ -69,10 +69,17 @@ enum Fit {
 
 impl Fit {
     fn of(csv: &str) -> Fit {
-        let head = super::head_of(csv.as_bytes());
-        match kind_of("", &head) {
+        let head = switchyard_text::head_of(csv);
+        match classify("", head) {
             _ if csv.trim().is_empty() => Fit::Empty,
-            _ if read("", &head, &ReadOptions { skip_damaged: true, ..ReadOptions::default() }).is_ok() => {
+            _ if read_text(
+                "",
+                head,
+                &ReadOptions { skip_damaged: true, ..ReadOptions::default() },
+                Keep::Nothing,
+            )
+            .is_ok() =>
+            {
                 Fit::Jobs
             }
             Ok(FileKind::Jobs(Format::Csv | Format::Sacct) | FileKind::Pods | FileKind::PodNodes) => {

@@ -18,7 +18,7 @@ pub use downtime::{add_downtime, shift_downtime};
 pub use error::SiteError;
 pub use fit::{Fitted, dated, fit, give_rights, qos_note, weighs_qos};
 pub use folder::{Beside, Folder, matches, read_conf, read_gres, read_topology};
-pub use picked::{Role, is_site_file};
+pub use picked::Role;
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::{PlacementRule, Policy, Preempt, SlurmSettings};
 use switchyard_settings::OF_CONF;

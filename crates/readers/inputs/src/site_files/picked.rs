@@ -1,9 +1,9 @@
 //! Works out the role of each file that the user picked. A browser may give their names without folders.
 
 use serde::{Deserialize, Serialize};
-use switchyard_text::plain_json;
+use switchyard_text::ReadError;
 use switchyard_workload::downtime::{Downtime, Table};
-use switchyard_workload::{FileKind, kind_of};
+use switchyard_workload::{FileKind, classify};
 
 use super::folder::{Beside, Folder, matches, read_conf, split};
 use super::{SiteError, SiteFiles};
@@ -11,7 +11,6 @@ use super::{SiteError, SiteFiles};
 /// Slurm's other files, which look like a `slurm.conf`.
 const OTHERS: &str =
     "acct_gather burst_buffer cgroup helpers job_container knl mpi oci plugstack slurmdbd slurmrestd";
-const SITE_MEMBERS: [&str; 6] = ["partitions", "qos", "associations", "licenses", "licences", "reservations"];
 
 /// What a file is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,33 +48,25 @@ impl Role {
     }
 }
 
-/// Whether a file that starts with `head` should be passed to [`SiteFiles::read`].
-pub fn is_site_file(name: &str, head: &str) -> bool {
-    possible_role(name, head).is_some()
-}
-
-/// The role that a file could have, judging only by its name and text.
-fn possible_role(path: &str, text: &str) -> Option<Role> {
-    if let Some(members) = plain_json(text).trim_start().strip_prefix('{') {
-        // Slurm's JSON output has some of the same keys, but it also has `meta`.
-        let first = members.split('"').nth(1)?;
-        return (SITE_MEMBERS.contains(&first) && !text.contains("\"meta\":")).then_some(Role::Site);
+/// The role that a file could have, judging only by its name and kind. Any text could be included.
+fn possible_role(name: &str, kind: &Result<FileKind, ReadError>) -> Role {
+    match kind {
+        _ if OTHERS.split(' ').any(|other| name.strip_suffix(".conf") == Some(other)) => Role::Unused,
+        Ok(FileKind::SlurmConf | FileKind::PrintedConf(_)) => Role::Main,
+        Ok(FileKind::GresConf) => Role::Gres,
+        Ok(FileKind::TopologyConf | FileKind::PrintedTopology) => Role::Topology,
+        Ok(FileKind::Site) => Role::Site,
+        Ok(FileKind::Downtime(table)) => Role::Downtime(*table),
+        _ if name == "slurm.conf" => Role::Main,
+        _ => Role::Included,
     }
-    let stem = split(path).1.strip_suffix(".conf");
-    Some(match (stem, kind_of(path, text.as_bytes())) {
-        (Some("slurm"), _) => Role::Main,
-        (Some(stem), _) if OTHERS.split(' ').any(|other| other == stem) => Role::Unused,
-        (Some("gres"), _) | (_, Ok(FileKind::GresConf)) => Role::Gres,
-        (Some("topology"), _) | (_, Ok(FileKind::TopologyConf)) => Role::Topology,
-        (Some(_), _) | (_, Ok(FileKind::SlurmConf)) => Role::Main,
-        _ => return None,
-    })
 }
 
 struct File<'a> {
     path: &'a str,
     name: &'a str,
     text: &'a str,
+    kind: Result<FileKind, ReadError>,
     can_be: Role,
     role: Role,
     /// The path that it was opened as, so that it isn't reused for another path with the same file name.
@@ -83,6 +74,15 @@ struct File<'a> {
 }
 
 impl File<'_> {
+    /// What the file is, if that is known.
+    const fn known_kind(&self) -> Option<&'static str> {
+        match self.kind {
+            Ok(kind) => Some(kind.description().0),
+            Err(ReadError::OtherKind { kind, .. }) => Some(kind),
+            Err(_) => None,
+        }
+    }
+
     /// The rest of each line that begins with this word.
     fn after(&self, word: &'static str) -> impl Iterator<Item = &str> {
         let parts = self.text.lines().filter_map(|line| line.trim_start().split_at_checked(word.len()));
@@ -114,9 +114,16 @@ struct Picked<'a> {
 impl<'a> Picked<'a> {
     fn new(files: &[(&'a str, &'a str)]) -> Picked<'a> {
         let file = |&(path, text): &(&'a str, &'a str)| {
-            let downtime = || Table::of(text.as_bytes()).map(Role::Downtime);
-            let can_be = possible_role(path, text).or_else(downtime).unwrap_or(Role::Included);
-            File { path, name: split(path).1, text, can_be, role: Role::Unused, opened_as: None }
+            let (name, kind) = (split(path).1, classify(path, text));
+            File {
+                path,
+                name,
+                text,
+                can_be: possible_role(name, &kind),
+                kind,
+                role: Role::Unused,
+                opened_as: None,
+            }
         };
         let files: Vec<File<'_>> = files.iter().map(file).collect();
         let paths =
@@ -146,15 +153,13 @@ impl<'a> Picked<'a> {
         }
         if let Some(file) = self.files.iter_mut().rfind(|file| file.can_be == Role::Site) {
             file.role = Role::Site;
-            let json = plain_json(file.text);
-            let site = serde_json::from_str(&json).map_err(|error| {
-                SiteError::new(&file.path, &switchyard_text::json_problem::json_message(&json, &error))
-            })?;
+            let site =
+                switchyard_text::json::read(file.text).map_err(|error| SiteError::new(&file.path, &error))?;
             read.own = Some((file.path.to_owned(), site));
         }
         for file in self.files.iter_mut().filter(|file| matches!(file.can_be, Role::Downtime(_))) {
             file.role = file.can_be;
-            read.downtime.push(Downtime::read(file.path, file.text.as_bytes())?);
+            read.downtime.push(Downtime::read(file.path, file.text)?);
         }
         read.roles = self.files.iter().map(|file| (file.path.to_owned(), file.role)).collect();
         for file in self.files.iter().filter(|file| file.role == Role::Unused) {
@@ -169,6 +174,9 @@ impl<'a> Picked<'a> {
         let holder = |role| self.files.iter().find(|other| other.role == role).map(|other| other.path);
         let why = match (file.can_be, holder(file.can_be), holder(Role::Main)) {
             (Role::Unused, ..) => "Switchyard does not read this Slurm file".to_owned(),
+            _ if file.text.trim().is_empty() => "it is empty".to_owned(),
+            (Role::Included, ..) if let Some(kind) = file.known_kind() => format!("it is {kind}"),
+            (Role::Included, _, None) => "its format isn't recognized".to_owned(),
             (Role::Main | Role::Included, _, Some(main)) => format!("{main} does not include it"),
             (_, Some(other), _) => format!("{other} is used instead"),
             (_, None, None) => "add the slurm.conf that it belongs to".to_owned(),

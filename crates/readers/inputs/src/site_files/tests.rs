@@ -69,8 +69,7 @@ fn folders_distinguish_files_with_the_same_name() {
 fn a_missing_slurm_conf_is_reported_and_traces_are_not_site_files() {
     let read = SiteFiles::read(&[GRES]).unwrap();
     assert_eq!(read.notes, ["gres.conf is not used: add the slurm.conf that it belongs to."]);
-    assert!(is_site_file("empty.conf", "# nothing yet\n") && is_site_file("nodes", CPU.1));
-    for text in ["submit,runtime,cpus\n", "{\"jobs\": []}", "{\"partitions\": [], \"meta\": {}}"] {
-        assert!(!is_site_file("file", text), "{text}");
-    }
+    let notes = |text| SiteFiles::read(&[("file", text)]).unwrap().notes;
+    assert_eq!(notes("submit,runtime,cpus\n"), ["file is not used: it is a job trace."]);
+    assert_eq!(notes(""), ["file is not used: it is empty."]);
 }

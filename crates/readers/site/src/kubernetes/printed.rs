@@ -11,7 +11,7 @@ const HEAD_LINES: usize = 200;
 
 /// What a text is, if it is a table, description or message from `kubectl` instead of JSON or YAML.
 pub fn printed_by_kubectl(text: &str) -> Option<&'static str> {
-    let lines = || text.trim_start_matches('\u{feff}').lines().take(HEAD_LINES).map(str::trim);
+    let lines = || text.lines().take(HEAD_LINES).map(str::trim);
     let has = |start: &str| lines().any(|line| line.starts_with(start));
     let is_header = |line: &str| {
         let has = |word| line.split_whitespace().any(|own| own == word);
@@ -43,17 +43,16 @@ pub fn printed_by_kubectl(text: &str) -> Option<&'static str> {
 }
 
 /// Why a file that was [printed for people](printed_by_kubectl) can't be used, and how to take a dump instead.
-pub fn refusal_of_printed(name: &str, text: &str) -> Option<String> {
-    let what = printed_by_kubectl(text)?;
+pub fn refusal_of_printed(name: &str, what: &str, text: &str) -> String {
     let message = text.lines().rev().find_map(|line| {
         let end = line.find(" nodes are available")?;
         let message = &line[line[..end].rfind("0/")?..];
         message.split(" preemption:").next()
     });
     let quoted = message.map(|message| format!(" The scheduler's message in it is {}.", quotation(message)));
-    Some(format!(
+    format!(
         "{name} is {what}, which lacks details that a forecast needs.{} Take a dump with `{DUMP_COMMAND} > cluster.json` \
          and use that file",
         quoted.unwrap_or_default()
-    ))
+    )
 }

@@ -92,7 +92,6 @@ impl QueueObjects {
     fn read(files: &[(&str, &str)]) -> Result<Self, KubernetesError> {
         let mut objects = QueueObjects::default();
         for &(name, content) in files {
-            let content = content.trim_start_matches('\u{feff}');
             let mut take = |object: &Value, _| objects.add(object).map(drop).map_err(|error| error.0);
             if is_json(content) {
                 entries::each(name, &mut content.as_bytes(), &mut take)

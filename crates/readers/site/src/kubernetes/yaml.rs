@@ -24,7 +24,6 @@ pub fn is_yaml(head: &str) -> bool {
 /// # Errors
 /// When the text isn't valid YAML, or `take` refuses an object.
 pub fn each(file: &str, text: &str, take: &mut Take<'_>) -> Result<(), KubernetesError> {
-    let text = text.trim_start_matches('\u{feff}');
     let is_separator = |line: &str| {
         line.strip_prefix("---").is_some_and(|rest| rest.trim().is_empty() || rest.starts_with(" #"))
     };

@@ -1,6 +1,5 @@
 //! Cuts a JSON document into the entries of its long lists, so that only one job or node is in memory at a time.
 
-use std::borrow::Cow;
 use std::io::{self, BufRead};
 
 use serde_json::Value;
@@ -198,14 +197,14 @@ impl Cutter<'_> {
 
     fn parse(&self, from: usize, begin: Position, cut: &[(u64, u64)]) -> Result<Value, EntriesError> {
         let bytes = self.text.get(from..).unwrap_or_default();
-        let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
+        let text = String::from_utf8_lossy(bytes);
         serde_json::from_str(&text).map_err(|error| {
             let line = begin.0 + error.line().saturating_sub(1) as u64;
             let column = error.column() as u64 + if line == begin.0 { begin.1 - 1 } else { 0 };
             let line = cut
                 .iter()
                 .fold(line, |line, &(first, last)| if first < line { line + last - first } else { line });
-            let problem = switchyard_text::json_problem::json_problem(&text, &error);
+            let problem = switchyard_text::json::JsonError::new(&text, &error).problem;
             self.error((line, column), format!("{problem}; export or copy the file again"))
         })
     }

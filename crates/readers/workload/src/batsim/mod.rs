@@ -11,15 +11,14 @@ use std::sync::Arc;
 
 use serde_json::{Map, Value};
 use switchyard_model::{JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
+use switchyard_text::{Source, json, memory};
 
 use self::profiles::Profiles;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::unsupported;
 use crate::workload::{Row, Status, Workload, assemble, number_above_all};
-use switchyard_text::Source;
 use switchyard_text::error::{ReadError, shown};
-use switchyard_text::{memory, plain_json};
 
 /// The members of a job that the reader uses.
 const MEMBERS: [&str; 5] = ["id", "subtime", "walltime", "res", "profile"];
@@ -176,13 +175,14 @@ fn text_of(value: Option<&Value>) -> String {
 
 /// Tries strict JSON first, to avoid copying a large file, and falls back to lenient parsing.
 pub(crate) fn parse_json<T: serde::de::DeserializeOwned>(file: &str, text: &str) -> Result<T, ReadError> {
-    serde_json::from_str(text).or_else(|_| {
-        let text = plain_json(text);
-        serde_json::from_str(&text).map_err(|error| {
-            let problem = switchyard_text::json_problem::json_problem(&text, &error);
-            let problem = if error.is_data() { problem } else { format!("invalid JSON: {problem}") };
-            let (line, column) = (error.line() as u64, error.column() as u64);
-            ReadError::Json { file: file.to_owned(), line, column, problem }
-        })
+    serde_json::from_str(text).or_else(|_| json::read(text)).map_err(|error| {
+        let problem =
+            if error.is_syntax { format!("invalid JSON: {}", error.problem) } else { error.problem };
+        ReadError::Json {
+            file: file.to_owned(),
+            line: error.line as u64,
+            column: error.column as u64,
+            problem,
+        }
     })
 }

@@ -78,23 +78,23 @@ pub struct Demand {
 }
 
 impl Demand {
-    /// Reads a file, which may be gzipped. `name` is the file name used in messages.
+    /// Reads a file's text. `name` is the file name used in messages.
     ///
     /// # Errors
     /// When the file has no times or no demand, or a cell is invalid. The message says how to fix the file.
-    pub fn read(name: &str, bytes: &[u8]) -> Result<Demand, TableError> {
-        let mut source = Source::open(name, Box::new(bytes))?;
+    pub fn read(name: &str, text: &str) -> Result<Demand, TableError> {
+        let mut source = Source::of_text(name, text)?.non_empty()?;
         let Some(format) = exports::Format::of(source.head()) else {
             return Demand::of_table(&mut source, false);
         };
-        let csv = format.to_csv(&source.whole()?)?;
+        let csv = format.to_csv(text)?;
         let is_from_cloudwatch =
             matches!(format, exports::Format::CloudWatchStatistics | exports::Format::CloudWatchData);
-        Demand::of_table(&mut Source::open(name, Box::new(csv.as_bytes()))?, is_from_cloudwatch)
+        Demand::of_table(&mut Source::of_text(name, csv)?, is_from_cloudwatch)
     }
 
     /// Whether a file that begins like this is meant as demand, and not as jobs.
-    pub fn recognizes(head: &str) -> bool {
+    pub(crate) fn recognizes(head: &str) -> bool {
         exports::Format::of(head).is_some() || Header::find(head).is_ok_and(|header| header.names_demand())
     }
 

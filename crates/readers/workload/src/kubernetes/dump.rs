@@ -2,7 +2,6 @@
 //! originally.
 
 use std::collections::BTreeMap;
-use std::io::BufRead;
 use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
@@ -29,19 +28,6 @@ const ASSUMED_RUNTIME: SimDuration = SimDuration::from_secs(3_600);
 
 const SCHEDULERS_NAMED: usize = 5;
 
-/// Whether a file begins like what `kubectl get` prints as JSON or YAML. A scheduler's configuration is not a dump.
-pub fn is_dump(head: &[u8]) -> bool {
-    Source::open("", Box::new(head)).is_ok_and(|source| {
-        if yaml::is_yaml(source.head()) {
-            let has = |text: &str| source.head().contains(text);
-            return !has("KubeSchedulerConfiguration") || has("kind: Node") || has("kind: Pod");
-        }
-        let has = |member: &str| source.head().contains(&format!("\"{member}\""));
-        has("items") && (has("apiVersion") || has("kind") || has("metadata"))
-            || has("apiVersion") && has("metadata")
-    })
-}
-
 /// The nodes and pods from one or more files of `kubectl get` output. If an object is in several, its newest version is
 /// used.
 #[derive(Debug, Default)]
@@ -52,17 +38,17 @@ pub struct Dump {
 }
 
 impl Dump {
-    /// Adds a file, which may be gzipped. `name` is the file name used in messages.
+    /// Adds a file.
     ///
     /// # Errors
     /// When it is neither JSON nor YAML, or an object lacks what it needs.
-    pub fn add<'a>(&mut self, name: &str, input: Box<dyn BufRead + 'a>) -> Result<(), KubernetesError> {
+    pub fn add(&mut self, source: &mut Source<'_>) -> Result<(), KubernetesError> {
         self.history.take();
-        let mut source = Source::open(name, input)?;
+        let name = &source.file().to_owned();
         self.objects.begin_file(name);
         let mut add =
             |object: &Value, line| self.objects.add_recorded(object, line).map_err(|error| error.to_string());
-        if yaml::is_yaml(source.head()) {
+        if yaml::is_yaml(source.head()) || !switchyard_site::parse::json::is_json(source.head()) {
             yaml::each(name, &source.whole()?, &mut add)?;
         } else {
             entries::each(name, source.reader(), &mut add).map_err(ReadError::from)?;
@@ -77,7 +63,7 @@ impl Dump {
     /// As for `add`, and when a queue is malformed.
     pub fn with_queues(files: &[(&str, &str)]) -> Result<(Dump, Queues), KubernetesError> {
         let mut dump = Dump::default();
-        files.iter().try_for_each(|(name, text)| dump.add(name, Box::new(text.as_bytes())))?;
+        files.iter().try_for_each(|(name, text)| dump.add(&mut Source::of_text(name, *text)?))?;
         let history = dump.objects.history_by_queue()?;
         let queues = history.queues.as_ref().map(|found| found.queues.clone()).unwrap_or_default();
         dump.history = history.into();
@@ -325,7 +311,7 @@ mod tests {
         let node = json!({"kind": "Node", "metadata": {"name": "n"}, "status": {"allocatable": {"cpu": "8", "nvidia.com/gpu": "8"}}});
         let mut dump = Dump::default();
         for items in files.iter().copied().chain([&[node][..]]) {
-            dump.add("dump", Box::new(json!({"items": items}).to_string().as_bytes())).unwrap();
+            dump.add(&mut Source::of_text("dump", json!({"items": items}).to_string()).unwrap()).unwrap();
         }
         let nodes = dump.nodes();
         let trace = dump.trace(nodes).unwrap();

@@ -5,6 +5,6 @@ mod dump;
 mod summary;
 mod trace;
 
-pub use dump::{Dump, is_dump};
+pub use dump::Dump;
 pub use summary::DumpSummary;
 pub use trace::{PODS_MAX, PodJob, PodTrace};

@@ -32,31 +32,31 @@ pub(crate) use table::layout;
 /// Reads a table of pods, in file order. `name` is the file name used in messages.
 ///
 /// # Errors
-/// When the bytes aren't such a table, a field is invalid, or a name occurs twice.
-pub fn read_pods(name: &str, bytes: &[u8]) -> Result<(Vec<PodRecord>, TableReport), ReadError> {
-    read(name, bytes, "pods", &pods::COLUMNS, &pods::OPTIONAL, pods::pod)
+/// When the text isn't such a table, a field is invalid, or a name occurs twice.
+pub fn read_pods(name: &str, text: &str) -> Result<(Vec<PodRecord>, TableReport), ReadError> {
+    read(name, text, "pods", &pods::COLUMNS, &pods::OPTIONAL, pods::pod)
 }
 
 /// Reads a table of GPU nodes, in file order. `name` is the file name used in messages.
 ///
 /// # Errors
-/// When the bytes aren't such a table, a field is invalid, or a name occurs twice.
-pub fn read_nodes(name: &str, bytes: &[u8]) -> Result<(Vec<PodNode>, TableReport), ReadError> {
-    read(name, bytes, "nodes", &pods::NODE_COLUMNS, &[], pods::node)
+/// When the text isn't such a table, a field is invalid, or a name occurs twice.
+pub fn read_nodes(name: &str, text: &str) -> Result<(Vec<PodNode>, TableReport), ReadError> {
+    read(name, text, "nodes", &pods::NODE_COLUMNS, &[], pods::node)
 }
 
 fn read<T>(
     name: &str,
-    bytes: &[u8],
+    text: &str,
     of: &'static str,
     columns: &'static [&'static str],
     optional: &'static [&'static str],
     row_of: impl Fn(&table::Row<'_>, &mut TableReport) -> Result<T, ReadError>,
 ) -> Result<(Vec<T>, TableReport), ReadError> {
     let mut report = TableReport { of, rows: 0, remarks: Tally::default(), unmodelled: Vec::new() };
-    let mut table = Table::open(name, bytes, of, columns, optional)?;
-    if let Some((lines, first)) = table.not_utf8 {
-        report.remarks.add_many(Remark::NotUtf8, lines, Place::Line(first), None);
+    let mut table = Table::open(name, text, of, columns, optional)?;
+    if let Some(lines) = table.not_utf8 {
+        report.remarks.add_many(Remark::NotUtf8, lines.count, Place::Line(lines.first), None);
     }
     let mut read = Vec::new();
     while let Some(row) = table.next_row()? {

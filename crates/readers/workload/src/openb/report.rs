@@ -17,7 +17,7 @@ pub enum Remark {
     ModelWithoutGpu,
     /// A node with GPUs of no model; pods that ask for a model can't use it.
     NoModel,
-    /// Bytes that aren't valid UTF-8 were read as Windows-1252.
+    /// Bytes that aren't valid UTF-8 were replaced.
     NotUtf8,
 }
 
@@ -30,7 +30,7 @@ impl Remark {
             Remark::ShareWithoutGpu => "gpu_milli without a GPU; ignored",
             Remark::ModelWithoutGpu => "gpu_spec without a GPU; ignored",
             Remark::NoModel => "GPUs without a model; pods that request a model can't use them",
-            Remark::NotUtf8 => "invalid UTF-8; read as Windows-1252",
+            Remark::NotUtf8 => "invalid UTF-8 was replaced with \u{fffd}; save the file as UTF-8",
         }
     }
 }

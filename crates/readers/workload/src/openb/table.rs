@@ -4,9 +4,9 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use csv::StringRecord;
+use switchyard_text::InvalidLines;
 
 use crate::report::Unmodelled;
-use switchyard_text::Source;
 use switchyard_text::error::{ReadError, shown, wrong_field};
 use switchyard_text::sheet::heading::key;
 use switchyard_text::sheet::{Layout, Split, cells, number};
@@ -24,28 +24,24 @@ pub(super) struct Table {
     /// The indexes of the unused columns.
     unused_at: Vec<usize>,
     /// The number of lines with invalid UTF-8, and the first such line.
-    pub(super) not_utf8: Option<(u64, u64)>,
+    pub(super) not_utf8: Option<InvalidLines>,
 }
 
 impl Table {
     pub(super) fn open(
         file: &str,
-        bytes: &[u8],
+        text: &str,
         of: &'static str,
         columns: &'static [&'static str],
         optional: &'static [&'static str],
     ) -> Result<Table, ReadError> {
         let empty = || ReadError::NoRows { file: file.to_owned(), rows: of, columns: columns.join(",") };
-        let mut source = match Source::open(file, Box::new(bytes)) {
-            Err(ReadError::Empty { .. }) => return Err(empty()),
-            opened => opened?,
-        };
-        let (separator, first) = match layout(source.head(), &[]) {
+        let (separator, first) = match layout(switchyard_text::head_of(text), &[]) {
             Some(Layout { split: Split::At(separator), line, .. }) => (separator, line),
             _ => (b',', 1),
         };
-        let (text, not_utf8) = (source.whole()?, source.not_utf8());
-        let mut rows = records(file, &text, separator, first)?.into_iter();
+        let not_utf8 = InvalidLines::of(text);
+        let mut rows = records(file, text, separator, first)?.into_iter();
         let Some((line, header)) = rows.next() else { return Err(empty()) };
         let standard =
             |name: &str| columns.iter().chain(optional).copied().find(|known| key(known) == key(name));

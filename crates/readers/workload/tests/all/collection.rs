@@ -23,8 +23,12 @@ fn counts<K: Ord + Copy + Debug>(tally: &Tally<K>) -> String {
 /// What a file is, in one line.
 fn described(name: &str, bytes: &[u8]) -> Result<String, ReadError> {
     Ok(match kind_of(name, bytes)? {
-        FileKind::Pods => format!("{} pods", read_pods(name, bytes)?.0.len()),
-        FileKind::PodNodes => format!("{} nodes", read_nodes(name, bytes)?.0.len()),
+        FileKind::Pods => {
+            format!("{} pods", read_pods(name, &switchyard_text::text_of(name, bytes)?)?.0.len())
+        }
+        FileKind::PodNodes => {
+            format!("{} nodes", read_nodes(name, &switchyard_text::text_of(name, bytes)?)?.0.len())
+        }
         FileKind::Jobs(format) => {
             let (workload, report) = read(name, bytes, &ReadOptions::default())?;
             survives(name, &workload);

@@ -1,7 +1,7 @@
 //! The tables of `sacctmgr show event` and `sacctmgr show reservation`, in the forms that sacctmgr and editors give them.
 
 use switchyard_workload::downtime::{Downtime, Table};
-use switchyard_workload::{ReadOptions, read};
+use switchyard_workload::{FileKind, ReadOptions, kind_of, read};
 
 /// 2026-03-01T10:00:00 UTC.
 const TEN: u64 = 1_772_359_200;
@@ -14,7 +14,10 @@ hill|gpu02|2026-03-01T10:30:00|Unknown|DOWN*|Not responding|slurm(64030)
 /// Each period's nodes, and its start and end in minutes after ten.
 fn periods(bytes: &[u8]) -> Vec<(String, u64, Option<u64>)> {
     let minutes = |at: switchyard_model::SimTime| (at.as_micros() / 1_000_000 - TEN) / 60;
-    let periods = Downtime::read("t.txt", bytes).unwrap().periods.into_iter();
+    let periods = Downtime::read("t.txt", &switchyard_text::text_of("t.txt", bytes).unwrap())
+        .unwrap()
+        .periods
+        .into_iter();
     periods.map(|period| (period.nodes.join(","), minutes(period.start), period.end.map(minutes))).collect()
 }
 
@@ -46,7 +49,7 @@ fn every_form_of_the_events_reads_the_same() {
     ];
     for bytes in texts.map(String::into_bytes).into_iter().chain([utf16]) {
         let text = String::from_utf8_lossy(&bytes);
-        assert_eq!(Table::of(&bytes), Some(Table::Events), "{text}");
+        assert_eq!(kind_of("t.txt", &bytes), Ok(FileKind::Downtime(Table::Events)), "{text}");
         assert_eq!(periods(&bytes), [("gpu01".into(), 0, Some(60)), ("gpu02".into(), 30, None)], "{text}");
     }
 }
@@ -61,7 +64,7 @@ matlab|2026-03-01T10:00:00|2026-03-01T12:00:00||license/matlab=4|ANY_NODES
     let default = "Cluster|Name|TRES|TimeStart|TimeEnd|UnusedWall
 hill|maint|cpu=2048,mem=100000M,node=3,billing=2048|2026-03-01T10:00:00|2026-03-01T12:00:00|7200.000000";
     for text in [chosen, default, &fixed_width(default, &[10, 15, 30, 19, 19, 13])] {
-        let file = Downtime::read("t.txt", text.as_bytes()).unwrap();
+        let file = Downtime::read("t.txt", &text).unwrap();
         assert_eq!(
             (file.table, &*file.periods[0].name, file.periods[0].cpus),
             (Table::Reservations, "maint", 2048)
@@ -72,7 +75,7 @@ hill|maint|cpu=2048,mem=100000M,node=3,billing=2048|2026-03-01T10:00:00|2026-03-
 #[test]
 fn skipped_rows_are_counted() {
     let text = format!("{EVENTS}hill|cloud1|2026-03-01T10:00:00|Unknown|IDLE~|Powered down|slurm(64030)\n");
-    let file = Downtime::read("t.txt", text.as_bytes()).unwrap();
+    let file = Downtime::read("t.txt", &text).unwrap();
     assert_eq!((file.periods.len(), file.notes.len()), (2, 2), "{:?}", file.notes);
     assert!(file.notes[0].contains("line 2") && file.notes[1].contains("line 5"), "{:?}", file.notes);
 }
@@ -90,15 +93,18 @@ fn errors_name_the_file_and_line() {
         ),
         ("NodeName|Start\nn1|2026-03-01T10:00:00\n".to_owned(), "t.txt", "add End"),
     ] {
-        let error = Downtime::read("t.txt", text.as_bytes()).unwrap_err().to_string();
+        let error = Downtime::read("t.txt", &text).unwrap_err().to_string();
         assert!(error.starts_with(place) && error.contains(remedy), "{error}");
     }
 }
 
 #[test]
 fn jobs_and_events_are_not_mistaken_for_each_other() {
-    assert_eq!(Table::of(b"name,submit,start,end,nodename\na,0,1,2,n1\n"), None);
-    assert_eq!(Table::of(b"JobID|Name|Start|End|Flags\n"), None);
+    assert!(!matches!(
+        kind_of("t.txt", b"name,submit,start,end,nodename\na,0,1,2,n1\n"),
+        Ok(FileKind::Downtime(_))
+    ));
+    assert!(!matches!(kind_of("t.txt", b"JobID|Name|Start|End|Flags\n"), Ok(FileKind::Downtime(_))));
     let error = read("t.txt", EVENTS.as_bytes(), &ReadOptions::default()).unwrap_err().to_string();
     assert!(error.contains("node events or reservations"), "{error}");
 }

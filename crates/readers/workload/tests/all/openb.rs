@@ -8,11 +8,11 @@ use switchyard_workload::openb::{Remark, TableReport, read_nodes, read_pods};
 use switchyard_workload::{InflateError, inflate, shuffled};
 
 fn nodes(name: &str) -> (Vec<PodNode>, TableReport) {
-    read_nodes(name, &trace_bytes(name)).unwrap()
+    read_nodes(name, &switchyard_text::text_of(name, &trace_bytes(name)).unwrap()).unwrap()
 }
 
 fn pods(name: &str) -> (Vec<PodRecord>, TableReport) {
-    read_pods(name, &trace_bytes(name)).unwrap()
+    read_pods(name, &switchyard_text::text_of(name, &trace_bytes(name)).unwrap()).unwrap()
 }
 
 #[test]
@@ -72,39 +72,39 @@ const PODS: &str = "name,cpu_milli,memory_mib,num_gpu,gpu_milli\np,1000,512,1,50
 
 fn said(text: &str, of: &str) -> String {
     match of {
-        "nodes" => read_nodes("t.csv", text.as_bytes()).unwrap_err().to_string(),
-        _ => read_pods("t.csv", text.as_bytes()).unwrap_err().to_string(),
+        "nodes" => read_nodes("t.csv", &text).unwrap_err().to_string(),
+        _ => read_pods("t.csv", &text).unwrap_err().to_string(),
     }
 }
 
 #[test]
 fn columns_are_found_by_name() {
-    let (nodes, _) = read_nodes("t.csv", NODES.as_bytes()).unwrap();
+    let (nodes, _) = read_nodes("t.csv", &NODES).unwrap();
     assert_eq!((&*nodes[1].name, nodes[1].cpu_milli, nodes[1].gpus, &*nodes[1].model), ("b", 8_000, 0, ""));
     let other = "\u{feff}gpu_milli, note ,num_gpu,memory_mib,cpu_milli,name\r\n500,,1,512,1000,p\r\n\r\n0,x,0,512,2000,\"q\"\r\n";
-    let (pods, report) = read_pods("t.csv", other.as_bytes()).unwrap();
-    assert_eq!(pods, read_pods("t.csv", PODS.as_bytes()).unwrap().0);
+    let (pods, report) = read_pods("t.csv", &other).unwrap();
+    assert_eq!(pods, read_pods("t.csv", &PODS).unwrap().0);
     assert_eq!(report.to_string(), "Read 2 pods from 2 rows.\nNot used: note (1 row).");
 }
 
 #[test]
 fn a_table_may_have_been_saved_by_a_spreadsheet() {
     let saved = "Our pods;;;;\n\n\"Name\";CPU milli;Memory MiB;Num GPU;GPU milli\np;1.000,0;512;1,0;5E+02\n;;;;\nq;2 000;512;0;0,0\n";
-    assert_eq!(read_pods("t.csv", saved.as_bytes()), read_pods("t.csv", PODS.as_bytes()));
+    assert_eq!(read_pods("t.csv", &saved), read_pods("t.csv", &PODS));
     assert_eq!(
         switchyard_workload::kind_of("t.csv", saved.as_bytes()),
         Ok(switchyard_workload::FileKind::Pods)
     );
     assert!(said(&saved.replace("2 000", "2.000"), "pods").contains("line 6, field 2 (cpu_milli)"));
     let with_totals = format!("{NODES}Total,72000,263168,2,\n");
-    assert_eq!(read_nodes("t.csv", with_totals.as_bytes()), read_nodes("t.csv", NODES.as_bytes()));
+    assert_eq!(read_nodes("t.csv", &with_totals), read_nodes("t.csv", &NODES));
 }
 
 #[test]
 fn oddities_are_reported() {
     let text = "name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec,scheduled_time\n\
         a,1,1,2,500,,5\nb,1,1,0,500,T4,6\nc,1,1,0,,,\n";
-    let (pods, report) = read_pods("t.csv", text.as_bytes()).unwrap();
+    let (pods, report) = read_pods("t.csv", &text).unwrap();
     assert_eq!((pods[1].gpu_milli, pods[1].models.len(), pods[2].gpu_milli), (0, 0, 0));
     assert_eq!(
         report.to_string(),
@@ -114,7 +114,7 @@ fn oddities_are_reported() {
         1 row: gpu_milli without a GPU; ignored (line 3).\n\
         1 row: gpu_spec without a GPU; ignored (line 3)."
     );
-    let (_, report) = read_nodes("t.csv", NODES.replace("P100", "").as_bytes()).unwrap();
+    let (_, report) = read_nodes("t.csv", &NODES.replace("P100", "")).unwrap();
     assert_eq!(report.remarks.count(Remark::NoModel), 1);
 }
 

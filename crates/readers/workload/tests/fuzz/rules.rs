@@ -6,7 +6,7 @@ use switchyard_site::kubernetes::read_scheduler_configuration;
 use switchyard_site::read_fleet_yaml;
 use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
 use switchyard_site::snapshot::ClusterSnapshot;
-use switchyard_text::{plain_json, text_of};
+use switchyard_text::{Source, json::plain_json, text_of};
 use switchyard_workload::demand::Demand;
 use switchyard_workload::downtime::Downtime;
 use switchyard_workload::kubernetes::Dump;
@@ -54,15 +54,15 @@ pub(crate) fn table(bytes: &[u8]) {
 
 /// The tables that hold no jobs. A curve must survive its text form, which is how links and scenarios store it.
 fn demand_and_events(bytes: &[u8]) {
-    let _ = Demand::recognizes(&String::from_utf8_lossy(bytes));
-    if let Ok(demand) = Demand::read("f", bytes) {
+    let text = &String::from_utf8_lossy(bytes);
+    if let Ok(demand) = Demand::read("f", text) {
         let mut service: Service = "chat:gpus=1,peak=4".parse().expect("it is right");
         demand.apply_to(&mut service).expect("a peak scales any demand");
         service.to_string().parse::<Service>().expect("the curve is valid");
     }
     let fleet = FleetSpec::uniform("n", 4, Resources::cpus(8)).build().expect("it is right");
-    drop(fault_trace::read("f", bytes, &fleet, SimTime::from_secs(1_773_100_800)));
-    drop(Downtime::read("f", bytes));
+    drop(fault_trace::read("f", text, &fleet, SimTime::from_secs(1_773_100_800)));
+    drop(Downtime::read("f", text));
 }
 
 /// Reads the bytes as a `slurm.conf`.
@@ -123,7 +123,7 @@ pub(crate) fn kubernetes(bytes: &[u8]) {
         }
     }
     let mut dump = Dump::default();
-    if dump.add("f", Box::new(bytes)).is_ok() {
+    if Source::open("f", bytes).is_ok_and(|mut source| dump.add(&mut source).is_ok()) {
         drop((dump.summary(), dump.cautions()));
         let nodes = dump.nodes();
         drop(dump.trace(nodes));
@@ -132,12 +132,12 @@ pub(crate) fn kubernetes(bytes: &[u8]) {
 
 /// Tables of pods.
 pub(crate) fn pods(bytes: &[u8]) {
-    drop(read_pods("f", bytes));
+    drop(read_pods("f", &String::from_utf8_lossy(bytes)));
 }
 
 /// Tables of GPU nodes.
 pub(crate) fn nodes(bytes: &[u8]) {
-    drop(read_nodes("f", bytes));
+    drop(read_nodes("f", &String::from_utf8_lossy(bytes)));
 }
 
 pub(crate) fn fleet_yaml(bytes: &[u8]) {

@@ -17,6 +17,7 @@ use switchyard_model::{Fleet, FleetError, FleetSpec, InputTable, Price, Reliabil
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Policy, Preempt};
 use switchyard_site::check_site;
+use switchyard_text::json::{self, JsonError};
 use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{
     Report, Workload, fit_terms, fleet_for, guess_fleet, pack_on_fewest_nodes, scale_to,
@@ -203,15 +204,13 @@ impl Scenario {
             let problem = "the file is empty; expected a JSON object".to_owned();
             return Err(ScenarioError::Syntax { line: 1, column: 1, problem });
         }
-        let text = switchyard_text::plain_json(text);
-        let scenario: Scenario = serde_json::from_str(&text).map_err(|error| {
-            let problem = switchyard_text::json_problem::json_problem(&text, &error);
-            // Keys that contradict each other are found once the whole file is read, so they have no position.
-            match error.line() {
+        let text = json::plain_json(text);
+        let scenario: Scenario =
+            json::parse(&text).map_err(|JsonError { line, column, problem, .. }| match line {
+                // Keys that contradict each other are found once the whole file is read, so they have no position.
                 0 => ScenarioError::field("hardware", &problem),
-                line => ScenarioError::Syntax { line, column: error.column(), problem },
-            }
-        })?;
+                line => ScenarioError::Syntax { line, column, problem },
+            })?;
         if let Some((SCENARIO_VERSION, problem)) = ambiguous_node(&text) {
             return Err(ScenarioError::field("node", &problem));
         }

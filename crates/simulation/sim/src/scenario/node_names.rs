@@ -13,7 +13,7 @@ const TEXT_KEYS: [&str; 8] =
 pub fn ambiguous_node(text: &str) -> Option<(u32, String)> {
     // Few scenarios have such a name, and an exported one can be large.
     text.split("n0").skip(1).find(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))?;
-    let scenario: Value = serde_json::from_str(&switchyard_text::plain_json(text)).ok()?;
+    let scenario: Value = serde_json::from_str(&switchyard_text::json::plain_json(text)).ok()?;
     let (name, NodeId(index)) =
         ["interventions", "expect"].iter().find_map(|key| zero_padded(&scenario[key]))?;
     let problem = format!(

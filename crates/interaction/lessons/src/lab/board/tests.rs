@@ -194,8 +194,7 @@ fn mistakes_in_a_board_are_explained() {
         ("packing.2", "\"features\": [\"n2\"]", "\"features\": []", "own name as a feature"),
         ("minority.2", "[\"E\"]", "[\"G\"]", "3 to 5 \"hosts\""),
     ] {
-        let lab =
-            Lab::read(text_of(&format!("traces/labs/{name}.json")).replace(old, new).as_bytes()).unwrap();
+        let lab = Lab::read(&text_of(&format!("traces/labs/{name}.json")).replace(old, new)).unwrap();
         let error = Player::new(Arc::new(lab), None)
             .and_then(|mut player| player.press(&LabIntent::Next))
             .unwrap_err();

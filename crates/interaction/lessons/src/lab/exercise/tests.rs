@@ -198,7 +198,7 @@ fn a_submission_replays_the_rounds_of_its_seed() {
 #[test]
 fn an_exercise_has_its_step_to_itself() {
     let text = text_of("traces/labs/checkpoints.3.json").replace("\"solution\"", "\"practice\"");
-    assert!(Lab::read(text.as_bytes()).unwrap_err().contains("\"exercise\" can't"));
+    assert!(Lab::read(&text).unwrap_err().contains("\"exercise\" can't"));
 }
 
 #[test]

@@ -88,7 +88,7 @@ fn each_goal_of_an_elective_can_be_met_but_not_with_the_first_button() {
     let is_graded =
         |name: &String| name.contains('.') && list.iter().any(|entry| entry.name == base_name(name));
     for name in editions().into_iter().filter(is_graded) {
-        let lab = Arc::new(Lab::read(&read(&format!("../../../traces/labs/{name}.json"))).unwrap());
+        let lab = Arc::new(Lab::read(&crate::testing::text_of(&format!("traces/labs/{name}.json"))).unwrap());
         let mut answers = lab.steps.iter().flat_map(|step| &step.answers);
         assert!(answers.all(|answer| answer.is_correct() == (answer.correct == Some(true))), "{name}");
         let mut player = Player::new(Arc::clone(&lab), None).unwrap();
@@ -155,15 +155,14 @@ fn mistakes_in_an_experiment_are_explained() {
     ] {
         let mut file: Value = serde_json::from_str(&text_of("traces/labs/key-rotation.2.json")).unwrap();
         file.pointer_mut(&format!("/steps/{path}")).unwrap()[key] = value;
-        let error = Lab::read(file.to_string().as_bytes()).unwrap_err();
+        let error = Lab::read(&file.to_string()).unwrap_err();
         assert!(error.contains(message), "{key}: {error}");
     }
 }
 
 #[test]
 fn the_stored_experiment_keeps_its_moves_and_its_score() {
-    let lab =
-        Arc::new(Lab::read(text_of("tests/compatibility/files/lab-experiment.json").as_bytes()).unwrap());
+    let lab = Arc::new(Lab::read(&text_of("tests/compatibility/files/lab-experiment.json")).unwrap());
     let [again, turn_on] = [LabIntent::Press(0), LabIntent::Set(200, 1)].map(Move::Press);
     let moves = [NEXT, NEXT, again, turn_on, NEXT, NEXT];
     let attempts = [&moves[..2], &moves].map(|moves| Transcript::replay(Arc::clone(&lab), moves).unwrap());
@@ -171,7 +170,7 @@ fn the_stored_experiment_keeps_its_moves_and_its_score() {
 }
 
 fn edited_priorities(condition: &str, with: &str) -> Lab {
-    Lab::read(text_of("traces/labs/priorities.2.json").replace(condition, with).as_bytes()).unwrap()
+    Lab::read(&text_of("traces/labs/priorities.2.json").replace(condition, with)).unwrap()
 }
 
 #[test]

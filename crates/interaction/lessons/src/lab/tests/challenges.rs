@@ -73,8 +73,7 @@ fn mistakes_in_a_challenge_are_explained() {
             "must generate its jobs",
         ),
     ] {
-        let error =
-            Lab::read(text_of("traces/labs/own-scheduler.json").replace(old, new).as_bytes()).unwrap_err();
+        let error = Lab::read(&text_of("traces/labs/own-scheduler.json").replace(old, new)).unwrap_err();
         assert!(error.contains(message), "{new}: {error}");
     }
 }

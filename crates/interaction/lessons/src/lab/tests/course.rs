@@ -39,7 +39,7 @@ fn every_lab_has_a_closing_question_and_further_reading() {
 
 #[test]
 fn the_closing_question_replies_to_right_wrong_and_skipped_answers() {
-    let mut page = Page::of(Arc::new(Lab::read(documented_lab().as_bytes()).unwrap()));
+    let mut page = Page::of(Arc::new(Lab::read(&documented_lab()).unwrap()));
     page.press("Immediately").press("Kill the node").watch(15.0).press("Test yourself").is_at("question");
     let question = page.view().text;
     let mut after = |label: &str| {
@@ -64,7 +64,7 @@ fn mistakes_in_a_question_a_diagram_or_an_address_are_explained() {
         ("\"id\": \"act\"", "\"id\": \"act\", \"frame\": [0, 2]", "no rack 2"),
         ("\"id\": \"act\"", r#""id": "act", "diagram": {"gap": {"before": 1, "span": "0 s"}}"#, "above zero"),
     ] {
-        let lab = Lab::read(documented_lab().replace(old, new).as_bytes());
+        let lab = Lab::read(&documented_lab().replace(old, new));
         let error = lab.and_then(|lab| Player::new(Arc::new(lab), None)).unwrap_err();
         assert!(error.contains(message), "{new}: {error}");
     }
@@ -150,7 +150,7 @@ fn phrases_replace_the_labels_of_added_buttons_and_of_the_authors_own() {
     let text = documented_lab()
         .replace("Kill the node", "Continue")
         .replace("\"steps\"", r#""phrases": {"skip_question": "跳过", "continue": "继续"}, "steps""#);
-    let mut page = Page::of(Arc::new(Lab::read(text.as_bytes()).unwrap()));
+    let mut page = Page::of(Arc::new(Lab::read(&text).unwrap()));
     let label = |view: LabView| view.phrases.label(&view.buttons[0]).to_owned();
     assert_eq!(label(page.view()), "跳过");
     assert_eq!(label(page.press("Immediately").view()), "继续");
@@ -161,7 +161,7 @@ fn a_lab_can_be_written_in_another_language() {
     let text = documented_lab()
         .replace("\"reply\": \"Yes. Until", "\"correct\": true, \"reply\": \"对。{{A, B} Until")
         .replace("\"steps\"", "\"phrases\": {\"back\": \"返回\"}, \"steps\"");
-    let mut page = Page::of(Arc::new(Lab::read(text.as_bytes()).unwrap()));
+    let mut page = Page::of(Arc::new(Lab::read(&text).unwrap()));
     let view = page
         .press("Immediately")
         .press("Kill the node")
@@ -171,17 +171,13 @@ fn a_lab_can_be_written_in_another_language() {
         .view();
     assert!(view.text.starts_with("对。{A, B} Until") && view.quiz.unwrap().choices[1].is_correct);
     assert_eq!((view.phrases.get(Phrase::Back), view.phrases.get(Phrase::Next)), ("返回", "Next"));
-    assert!(
-        Lab::read(text.replace("\"back\"", "\"Back\"").as_bytes()).unwrap_err().contains("unknown phrase")
-    );
+    assert!(Lab::read(&text.replace("\"back\"", "\"Back\"")).unwrap_err().contains("unknown phrase"));
 }
 
 #[test]
 fn a_lab_can_state_its_language() {
     let with = |tag| {
-        Lab::read(
-            documented_lab().replace("\"steps\"", &format!("\"language\": \"{tag}\", \"steps\"")).as_bytes(),
-        )
+        Lab::read(&documented_lab().replace("\"steps\"", &format!("\"language\": \"{tag}\", \"steps\"")))
     };
     assert_eq!(Page::of(Arc::new(with("zh-Hans").unwrap())).view().language.unwrap().tag(), "zh-Hans");
     for tag in ["", "German", "de_DE", "de-"] {
@@ -191,7 +187,7 @@ fn a_lab_can_state_its_language() {
 
 #[test]
 fn a_repeated_instruction_is_announced_only_once_in_a_step() {
-    let view = Page::of(Arc::new(Lab::read(documented_lab().as_bytes()).unwrap())).view();
+    let view = Page::of(Arc::new(Lab::read(&documented_lab()).unwrap())).view();
     let saying = |text: &str| LabView { text: text.to_owned(), progress: None, ..view.clone() };
     let (first, second) = (saying("Job 5 fits. Drag another."), saying("Job 6 fits. Drag another."));
     assert_eq!(first.news(None).unwrap(), "Job 5 fits. Drag another.");

@@ -32,7 +32,7 @@ fn labels_where(name: &str, holds: fn(&[Option<u64>]) -> bool) -> Vec<String> {
 
 #[test]
 fn a_sweep_is_computed_in_slices_and_its_slider_leaves_the_run_alone() {
-    let mut page = Page::of(Arc::new(Lab::read(with_sweep().as_bytes()).unwrap()));
+    let mut page = Page::of(Arc::new(Lab::read(&with_sweep()).unwrap()));
     assert!(page.view().sweep.unwrap().points.iter().any(|point| point.result.is_none()));
     let (sweep, digest) = (page.press("Show the answer").sweep(), page.time.world().digest());
     // The node last renewed its lease up to 5 s before it died, 20 s into the job.
@@ -56,11 +56,11 @@ fn mistakes_in_a_sweep_are_explained() {
         ("\"delay\"]", "\"delay\"], [\"Pending\", \"waiting\"]", "the same unit"),
         ("\"best\"", "\"diagram\": \"slider\", \"best\"", "must be timelines"),
     ] {
-        let error = Lab::read(with_sweep().replace(old, new).as_bytes()).unwrap_err();
+        let error = Lab::read(&with_sweep().replace(old, new)).unwrap_err();
         assert!(error.contains(message), "{new}: {error}");
     }
     let without = documented_lab().replace("\"id\": \"act\"", "\"id\": \"act\", \"diagram\": {\"bars\": 2}");
-    assert!(Lab::read(without.as_bytes()).unwrap_err().contains("add one"));
+    assert!(Lab::read(&without).unwrap_err().contains("add one"));
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn a_slider_and_a_tuning_exercise_can_share_a_step() {
         "large_from_nodes": 2, "settings": [["Order", [["First", ""], ["Second", ""]]]]
     },"#;
     let file = with_sweep().replace(r#""id": "guess","#, step);
-    let mut page = Page::of(Arc::new(Lab::read(file.as_bytes()).unwrap()));
+    let mut page = Page::of(Arc::new(Lab::read(&file).unwrap()));
     let view = page.send(&Adjustment::Tune(0, 1).intent()).send(&Adjustment::Slide(2).intent()).view();
     let sweep = view.sweep.unwrap();
     assert_eq!((view.settings[0].1[1].is_main, view.goals.len(), sweep.chosen), (true, 1, 2));

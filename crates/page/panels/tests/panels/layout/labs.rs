@@ -107,7 +107,7 @@ pub(crate) fn screens() -> Vec<(String, Screen)> {
     let (list, mut screens) = (LabList::read(&file("index")).unwrap(), Vec::new());
     let before = Timeline::new(yard(0));
     for name in editions() {
-        let lab = Arc::new(Lab::read(&file(&name)).unwrap());
+        let lab = Arc::new(Lab::read(str::from_utf8(&file(&name)).unwrap()).unwrap());
         let mut missing: BTreeSet<_> = lab.step_ids().into_iter().collect();
         let session = Session::new(Arc::clone(&lab)).unwrap();
         let first = Visit { session, time: before.clone(), location: Location::default(), until: None };

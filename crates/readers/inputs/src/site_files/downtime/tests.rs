@@ -38,7 +38,7 @@ fn fleet(nodes: u32) -> Fleet {
 }
 
 fn site(table: &str, trace: &Workload, nodes: u32) -> (Site, String) {
-    let (mut site, file) = (Site::default(), Downtime::read("t.txt", dated(table).as_bytes()).unwrap());
+    let (mut site, file) = (Site::default(), Downtime::read("t.txt", &dated(table)).unwrap());
     let notes = add_downtime(&mut site, &[file], trace, &fleet(nodes), false, Some("C")).unwrap();
     (site, notes.join("\n"))
 }
@@ -178,7 +178,7 @@ fn a_slice_has_the_downtime_of_its_own_period() {
 #[test]
 fn a_trace_without_dates_is_refused() {
     let trace = read("jobs.csv", b"submit,runtime,procs\n0,5,1\n", &ReadOptions::default()).unwrap().0;
-    let file = Downtime::read("events.txt", b"NodeName|Start|End\n").unwrap();
+    let file = Downtime::read("events.txt", "NodeName|Start|End\n").unwrap();
     let error = add_downtime(&mut Site::default(), &[file], &trace, &fleet(1), true, None).unwrap_err();
     assert!(error.to_string().starts_with("events.txt: its times can't be matched"), "{error}");
 }

@@ -12,7 +12,6 @@ const NODE_ROWS_MAX: usize = 500_000;
 pub(super) fn check(files: &[(&str, &str)]) -> Result<()> {
     let (mut jobs, mut nodes) = (0, 0);
     for &(name, text) in files {
-        let text = text.trim_start_matches('\u{feff}');
         let mut count = |kind: Kind| {
             jobs += u64::from(kind == Kind::Job);
             nodes += usize::from(kind == Kind::Node);

@@ -27,8 +27,6 @@ use crate::parse::entries;
 use crate::parse::json::{failure, has_member, is_json};
 use crate::snapshot::cautions;
 
-/// How many bytes are used to detect a file's kind.
-const HEAD_BYTES: usize = 1 << 18;
 const FILE_MAX_MIB: usize = 1024;
 
 /// What a record is about.
@@ -99,7 +97,7 @@ impl Input {
                 assumptions.about(outdated::REPLACED, name);
                 continue;
             }
-            let (file, text) = (Arc::from(name), text.trim_start_matches('\u{feff}'));
+            let file = Arc::from(name);
             let refuse = |problem: &str| Err(SnapshotError(format!("{name} {problem}")));
             if text.len() > FILE_MAX_MIB << 20 {
                 return refuse("is larger than 1 GiB; the snapshot script writes a much smaller file");
@@ -222,8 +220,7 @@ impl Input {
 
 /// The part of a snapshot that a file contains, detected from its start. `None` for traces and for a `slurm.conf`.
 pub fn part_of(head: &str) -> Option<Part> {
-    let end = (0..=head.len().min(HEAD_BYTES)).rev().find(|&end| head.is_char_boundary(end))?;
-    let head = head[..end].trim_start_matches('\u{feff}');
+    let head = switchyard_text::head_of(head);
     if yaml::is_yaml(head) || has_tiers(head) {
         return Some(Part::Kubernetes);
     }
@@ -248,6 +245,9 @@ pub fn part_of(head: &str) -> Option<Part> {
         ("metadata containers", Some(Part::Kubernetes)),
         ("apiVersion items", Some(Part::Kubernetes)),
         ("apiVersion kind", Some(Part::Kubernetes)),
+        ("apiVersion metadata", Some(Part::Kubernetes)),
+        ("items kind", Some(Part::Kubernetes)),
+        ("items metadata", Some(Part::Kubernetes)),
         ("name limits max", Some(Part::Limits)),
         ("account user parent_account", Some(Part::Limits)),
         ("associations account max", Some(Part::Limits)),

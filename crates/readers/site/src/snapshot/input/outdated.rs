@@ -13,7 +13,7 @@ pub(super) const REPLACED: &str = "Files with an older queue are replaced by the
 /// Whether `text` is a complete snapshot, and one of `files` is a later one.
 pub(super) fn is_older_snapshot(text: &str, files: &[(&str, &str)]) -> bool {
     let taken = |text: &str| -> Option<u64> {
-        let header = text.trim_start_matches('\u{feff}').strip_prefix(BUNDLE)?.lines().next()?;
+        let header = text.strip_prefix(BUNDLE)?.lines().next()?;
         header.split_whitespace().find_map(|word| word.strip_prefix("Time=")?.parse().ok())
     };
     taken(text).is_some_and(|own| files.iter().any(|(_, other)| taken(other) > Some(own)))

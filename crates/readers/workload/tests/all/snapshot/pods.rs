@@ -36,7 +36,7 @@ fn list(items: &[Value]) -> String {
 
 fn trace(text: &str, nodes: Option<Vec<Node>>) -> PodTrace {
     let mut dump = Dump::default();
-    dump.add("f", Box::new(text.as_bytes())).unwrap();
+    dump.add(&mut switchyard_text::Source::open("f", text.as_bytes()).unwrap()).unwrap();
     let nodes = nodes.unwrap_or_else(|| dump.nodes());
     dump.trace(nodes).unwrap()
 }
@@ -116,7 +116,13 @@ fn a_malformed_time_is_an_error_for_both() {
         list(&[node("n", &json!({"cpu": 8})), pod("a", "n", &json!({}))]).replace("2026-01-05T", "today ");
     let snapshot = super::ClusterSnapshot::read(&[("f", &text)], None).unwrap_err().to_string();
     assert!(snapshot.starts_with("f, line 1, column 1: expected a time like"), "{snapshot}");
-    assert_eq!(Dump::default().add("f", Box::new(text.as_bytes())).unwrap_err().to_string(), snapshot);
+    assert_eq!(
+        Dump::default()
+            .add(&mut switchyard_text::Source::open("f", text.as_bytes()).unwrap())
+            .unwrap_err()
+            .to_string(),
+        snapshot
+    );
 }
 
 proptest! {

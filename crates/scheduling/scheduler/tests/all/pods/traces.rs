@@ -17,7 +17,10 @@ pub(crate) fn pod(name: &str, cpus: u64, gpus: u32, gpu_milli: u32) -> PodRecord
 
 /// The nodes and pods of these two traces.
 pub(crate) fn trace(nodes: &str, pods: &str) -> (Vec<PodNode>, Vec<PodRecord>) {
-    (read_nodes(nodes, &trace_bytes(nodes)).unwrap().0, read_pods(pods, &trace_bytes(pods)).unwrap().0)
+    (
+        read_nodes(nodes, &switchyard_text::text_of(nodes, &trace_bytes(nodes)).unwrap()).unwrap().0,
+        read_pods(pods, &switchyard_text::text_of(pods, &trace_bytes(pods)).unwrap()).unwrap().0,
+    )
 }
 
 /// The total GPU capacity of `nodes`, in milli-GPUs.
