@@ -1,6 +1,6 @@
 //! Rows of CSV as strings, for tables that are built in memory.
 
-use csv::{QuoteStyle, ReaderBuilder, WriterBuilder};
+use csv::{QuoteStyle, WriterBuilder};
 
 /// One row without its line ending. Every field is quoted, so that a spreadsheet can't split one at a semicolon or a tab.
 pub fn quoted_line(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
@@ -10,19 +10,6 @@ pub fn quoted_line(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String 
     let mut line = String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned();
     line.pop();
     line
-}
-
-/// The rows of a table whose fields are separated by commas, semicolons or tabs, whichever its first line has most of.
-pub fn rows(text: &str) -> Vec<Vec<String>> {
-    let head = text.lines().next().unwrap_or_default();
-    let delimiter = b"\t;,".iter().max_by_key(|mark| head.matches(char::from(**mark)).count());
-    let reader = ReaderBuilder::new()
-        .delimiter(delimiter.copied().unwrap_or(b','))
-        .has_headers(false)
-        .flexible(true)
-        .from_reader(text.as_bytes());
-    // A flexible reader has no errors on valid UTF-8.
-    reader.into_records().flatten().map(|row| row.iter().map(str::to_owned).collect()).collect()
 }
 
 #[cfg(test)]

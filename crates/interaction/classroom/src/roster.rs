@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use switchyard_format::csv::rows;
 use switchyard_model::CollectTree;
+use switchyard_text::sheet::Split;
 use switchyard_text::sheet::number;
 use switchyard_text::text_of;
 
@@ -60,10 +60,19 @@ fn table(bytes: &[u8]) -> Result<(Vec<String>, Vec<Vec<String>>), String> {
     let text = text_of("the roster", bytes).map_err(|_| "The roster must be a CSV file in UTF-8.")?;
     crate::submission::check_utf8("roster", &text)?;
     // A spreadsheet may have put `sep=;`, a title or empty rows above the header.
-    let is_title =
-        |line: &&str| !line.trim_matches([',', ';', '\t', '\n', '"', ' ']).contains([',', ';', '\t']);
-    let above: usize = text.split_inclusive('\n').take_while(is_title).map(str::len).sum();
-    let mut rows = rows(&text[if above < text.len() { above } else { 0 }..]).into_iter();
+    let is_header =
+        |line: &&str| Split::of_header(line).is_some_and(|split| split.cells(line).filled().count() > 1);
+    let above: usize = text.split_inclusive('\n').take_while(|line| !is_header(line)).map(str::len).sum();
+    let text = &text[if above < text.len() { above } else { 0 }..];
+    let split = text.lines().next().and_then(Split::of_header);
+    // The export has to repeat each cell exactly, but the table reader trims them.
+    let reader = csv::ReaderBuilder::new()
+        .delimiter(if let Some(Split::At(separator)) = split { separator } else { b',' })
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
+    // A flexible reader has no errors on valid UTF-8.
+    let mut rows = reader.into_records().flatten().map(|row| row.iter().map(str::to_owned).collect());
     Ok((rows.next().ok_or("The roster is empty.")?, rows.collect()))
 }
 

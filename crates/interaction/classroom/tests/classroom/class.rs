@@ -108,7 +108,12 @@ fn each_student_counts_once_with_their_files_in_order_of_date() {
 
 /// The rows, with bars between the cells.
 fn lines(csv: &str) -> Vec<String> {
-    switchyard_format::csv::rows(csv).iter().map(|row| row.join("|")).collect()
+    let rows = csv::ReaderBuilder::new()
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(csv.as_bytes())
+        .into_records();
+    rows.map(|row| row.unwrap().iter().collect::<Vec<_>>().join("|")).collect()
 }
 
 #[test]

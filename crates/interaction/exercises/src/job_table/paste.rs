@@ -21,14 +21,18 @@ const HEADINGS: [(Column, &[&str]); 5] = [
 impl JobTable {
     /// Replaces the jobs, except that one column of numbers fills downward from `field`. Also returns the columns that it read.
     pub fn with_pasted(mut self, field: &str, text: &str) -> Result<(JobTable, Vec<Column>), String> {
-        let is_used = |separator: &u8| {
-            text.lines().any(|line| {
-                unwrapped(line).split('"').step_by(2).any(|unquoted| unquoted.as_bytes().contains(separator))
+        let lines = text.split(['\n', '\r']).filter(|line| line.contains(char::is_alphanumeric));
+        // There may be no header, so the first row decides. Its commas may be decimal marks.
+        let splits_cleanly = |line: &str| {
+            Split::candidates(line).find(|split| {
+                let cells = split.cells(line);
+                *split != Split::Blanks
+                    && cells.len() > 1
+                    && !cells.iter().any(|cell| cell.contains([';', '|', '\t']))
             })
         };
-        let separator = b"\t|;,".iter().copied().find(is_used);
-        let lines = text.split(['\n', '\r']).filter(|line| line.contains(char::is_alphanumeric));
-        let rows: Vec<Cells> = lines.map(|line| cells(line, separator)).collect();
+        let separator = lines.clone().filter(|line| line.contains(char::is_numeric)).find_map(splits_cleanly);
+        let rows: Vec<Cells> = lines.map(|line| cells(line, separator.as_ref())).collect();
         let mut lines: Vec<Vec<&str>> = rows.iter().map(|row| row.iter().collect()).collect();
         // Titles may come before the header, and totals after the jobs.
         let is_header = |line: &Vec<&str>| {
@@ -101,9 +105,9 @@ None if is_numbered(&lines) => return Err("the first column could be IDs or arri
     }
 }
 
-fn cells(line: &str, separator: Option<u8>) -> Cells {
+fn cells(line: &str, separator: Option<&Split>) -> Cells {
     match separator {
-        Some(separator) => Split::At(separator).cells(line.trim_matches([' ', '|'])),
+        Some(separator) => separator.cells(line.trim_matches([' ', '|'])),
         None => {
             let mut cells = Cells::default();
             line.split_whitespace().for_each(|word| cells.push(word.trim_matches('"')));

@@ -2,7 +2,10 @@
 //! unclosed quotes.
 
 use std::borrow::Cow;
+use std::cmp::Reverse;
 use std::ops::Range;
+
+use switchyard_model::SharedSort;
 
 /// What separates cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,9 +19,26 @@ pub enum Split {
 }
 
 impl Split {
-    /// The separators to try, in order.
-    pub const USUAL: [Split; 5] =
-        [Split::At(b','), Split::At(b';'), Split::At(b'\t'), Split::At(b'|'), Split::Blanks];
+    /// The ways to split a table, in the order to try them. This is the one rule for separators: the one that its
+    /// header has most of outside quotes comes first, and blanks come last. A reader takes the first that gives
+    /// columns it knows.
+    pub fn candidates(header: &str) -> impl Iterator<Item = Split> + use<> {
+        let header = unwrapped(header);
+        // In a tie, the one that is least likely to be part of a cell comes first.
+        let mut separators = b"|\t;,".map(|separator| {
+            let unquoted = header.split('"').step_by(2).flat_map(str::bytes);
+            (unquoted.filter(|byte| *byte == separator).count(), separator)
+        });
+        separators.shared_sort_by_key(|(count, _)| Reverse(*count));
+        separators.into_iter().map(|(_, separator)| Split::At(separator)).chain([Split::Blanks])
+    }
+
+    /// The first candidate that splits `header` into several cells, other than blanks.
+    pub fn of_header(header: &str) -> Option<Split> {
+        Split::candidates(header).find(|split| {
+            *split != Split::Blanks && split.cells(header).len() > 1 && !split.is_padding_in(header)
+        })
+    }
 
     /// The columns of a rule like `------ ----`, as sacct prints it below its header.
     pub fn of_rule(rule: &str) -> Option<Split> {

@@ -51,7 +51,7 @@ impl Layout {
             let rule = lines.get(at + 1).and_then(|below| Split::of_rule(below));
             let splits = match separator {
                 Some(separator) => vec![Split::At(separator)],
-                None => rule.into_iter().chain(Split::USUAL).collect(),
+                None => rule.into_iter().chain(Split::candidates(line)).collect(),
             };
             for split in
                 splits.into_iter().filter(|split| !line.starts_with(';') || *split == Split::At(b';'))

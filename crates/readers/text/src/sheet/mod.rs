@@ -7,7 +7,8 @@
 //!
 //! These rules cover tables and sacct output. Separators, titles and numbers also cover SWF.
 //!
-//! - **Separators:** `,` `;` `|`, tabs, spaces, `sep=`, `--delimiter`; quoted cells or lines. An unclosed quote affects
+//! - **Separators:** `,` `;` `|`, tabs, spaces, `sep=`, `--delimiter`; quoted cells or lines. The one
+//!   that the header has most of is tried first. An unclosed quote affects
 //!   one row.
 //! - **Extra lines:** titles (100 lines or 8,000 characters), extra headers, `#` comments, empty rows and columns,
 //!   rules, totals, footnotes.

@@ -113,7 +113,8 @@ impl Header {
                 is_guessed: false,
             })
         };
-        (0..lines.len()).find_map(|index| Split::USUAL.into_iter().find_map(|split| with(index, split)))
+        (0..lines.len())
+            .find_map(|index| Split::candidates(lines[index].1).find_map(|split| with(index, split)))
     }
 
     /// Takes a column of numbers that is named after an arrival, or else the first one that keeps rising.
@@ -248,8 +249,7 @@ fn why_not(head: &str) -> String {
         };
     }
     let first = head.lines().find(|line| !line.trim().is_empty()).unwrap_or_default();
-    if Split::USUAL
-        .iter()
+    if Split::candidates(first)
         .any(|split| split.cells(first).iter().filter(|cell| is_plainly_time(cell)).count() > 2)
     {
         return "the times run across the first row; transpose the table, so that each time has a row"

@@ -20,8 +20,8 @@ pub(crate) fn layout(head: &str, options: &ReadOptions) -> Option<Layout> {
         Some(_) => return None,
     };
     let (at, first) = head.lines().enumerate().find(|(_, line)| !line.trim().is_empty())?;
-    let splits = separator.map_or(Split::USUAL.to_vec(), |byte| vec![Split::At(byte)]);
-    let without_header = splits.into_iter().rev().find_map(|split| {
+    let splits = separator.map_or_else(|| Split::candidates(first).collect(), |byte| vec![Split::At(byte)]);
+    let without_header = splits.into_iter().find_map(|split| {
         let cells = split.cells(first);
         let cells: Vec<&str> = cells.iter().collect();
         let names = match &options.columns {

@@ -14,7 +14,8 @@ pub(crate) fn layout(head: &str) -> Option<Layout> {
     let mut titles = Vec::new();
     for (at, line) in head.lines().enumerate().filter(|(_, line)| line.contains(char::is_alphanumeric)) {
         let is_comment = line.trim_start_matches([' ', '"']).starts_with(';');
-        for split in [Split::Blanks, Split::At(b';'), Split::At(b','), Split::At(b'|')] {
+        // SWF's own blanks include tabs.
+        for split in Split::candidates(line).filter(|split| *split != Split::At(b'\t')) {
             let cells = split.cells(line);
             if !is_row(&cells, &split) {
                 continue;

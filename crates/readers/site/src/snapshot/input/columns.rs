@@ -8,7 +8,7 @@ use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::gaps::Affects;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Result, queue, values};
-use switchyard_text::sheet::cells::{Cells, unwrapped};
+use switchyard_text::sheet::cells::{Cells, Split, unwrapped};
 use switchyard_text::sheet::number;
 
 const COUNTS: &str = "CPUS(A/I/O/T) NODES(A/I/O/T) NODES(A/I)";
@@ -101,12 +101,19 @@ impl Header {
             return None;
         }
         let line = &*unwrapped(line);
+        // A spreadsheet or a script may have changed the case, but no other table has this heading.
+        let capitals = line.to_ascii_uppercase();
+        let line =
+            if capitals.contains("NODELIST(REASON)") && !line.contains("JOBID") { &capitals } else { line };
         // Editors and web pages turn some of the spaces between aligned columns into tabs.
         let is_heading =
             |text: &str| !text.is_empty() && (!text.contains(' ') || text.contains(char::is_lowercase));
-        let is_separator =
-            |&one: &char| line.contains(one) && (one != '\t' || line.trim().split(one).all(is_heading));
-        let separator = ['|', ';', ',', '\t'].into_iter().find(is_separator).unwrap_or(' ');
+        let separator = match Split::of_header(line) {
+            Some(Split::At(one)) if one != b'\t' || line.trim().split('\t').all(is_heading) => {
+                char::from(one)
+            }
+            _ => ' ',
+        };
         let expanded = paste::expand_tabs(line);
         let cells;
         let headings = match separator {
