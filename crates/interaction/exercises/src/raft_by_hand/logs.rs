@@ -166,13 +166,11 @@ fn lines_of_logs(text: &str) -> Vec<&str> {
     lines
 }
 
-/// The word in front of the numbers, which may be empty, if they count up from 0 or 1.
+/// The word in front of the numbers, which may be empty, if they count up by one. An excerpt of a log can start at any index.
 fn heading_of_indexes(line: &str) -> Option<&str> {
     let (heading, numbers) = line.split_at(line.find(|c: char| c.is_ascii_digit())?);
-    let mut words = numbers
-        .split(is_separator)
-        .filter(|word| !word.is_empty())
-        .zip(usize::from(!numbers.starts_with('0'))..);
+    let first: u32 = numbers.split(is_separator).next()?.parse().ok()?;
+    let mut words = numbers.split(is_separator).filter(|word| !word.is_empty()).zip(u64::from(first)..);
     // The digit in `Server1` is part of a name.
     let counts_up =
         !heading.ends_with(char::is_alphabetic) && words.all(|(word, index)| word.parse() == Ok(index));

@@ -1,7 +1,7 @@
 //! Sorts out the jobs that can't be read, so that one odd job doesn't make a whole snapshot unreadable.
 
 use super::assumptions::Assumptions;
-use super::gaps::Affects;
+use super::gaps::{Affects, GapKind};
 use super::input::{Input, Kind};
 use super::queue::{Row, State};
 use super::record::Record;
@@ -16,15 +16,15 @@ pub(super) fn rows<'a>(input: &'a Input, assumptions: &mut Assumptions) -> Resul
     let records = input.all(Kind::Job);
     let lists_nodes = records.iter().any(|record| record.has("NodeList"));
     let (mut rows, mut unreadable) = (Vec::new(), Vec::new());
+    // Their format is known, but lacks that column. Pending jobs can still be explained.
+    let mut without_nodes = 0;
     for record in records {
         match Row::read(record, assumptions).and_then(checked) {
             Ok(row) if row.state == State::Running && record.get("Reason") == "Prolog" => rows.push(row),
             Ok(row) if row.state == State::Running && !record.has("NodeList") => {
                 let error = record
                     .error("the nodes of this running job aren't listed; add %N or %R to the squeue format");
-                if !lists_nodes {
-                    return Err(error);
-                }
+                without_nodes += usize::from(!lists_nodes);
                 unreadable.push((record, error));
             }
             Ok(row) => rows.push(row),
@@ -33,7 +33,7 @@ pub(super) fn rows<'a>(input: &'a Input, assumptions: &mut Assumptions) -> Resul
     }
     let Some((_, first)) = unreadable.first() else { return Ok(rows) };
     // Pods are checked when their records are made.
-    if unreadable.len() > rows.len() || input.kubernetes {
+    if unreadable.len() - without_nodes > rows.len() + without_nodes || input.kubernetes {
         return Err(first.clone());
     }
     let sentence = match unreadable.len() {
@@ -41,6 +41,10 @@ pub(super) fn rows<'a>(input: &'a Input, assumptions: &mut Assumptions) -> Resul
         count => format!("{count} jobs can't be read and are left out (the first: {first})"),
     };
     assumptions.unread(&sentence);
+    if without_nodes > 0 {
+        let sentence = "The queue doesn't show which nodes the running jobs use, because its format lacks %R";
+        assumptions.gap(GapKind::Incomplete, Affects::All, sentence, "");
+    }
     for (record, _) in &unreadable {
         assumptions
             .about("Jobs that can't be read are left out", &format!("{}:{}", record.file, record.line));

@@ -29,7 +29,6 @@ impl Textbook {
         let headings: Vec<(String, Unit)> = names.iter().map(|name| heading::parse(name)).collect();
         let find =
             |keys| headings.iter().position(|(key, unit)| is_among(key, keys) && *unit != Unit::Unknown);
-        find(BURSTS).or_else(|| find(ARRIVALS))?;
         let meanings: Vec<_> = names.iter().map(|name| Some(meaning_of(name)?.0)).collect();
         let with_meaning = |wanted| meanings.iter().position(|meaning| *meaning == Some(wanted));
         let is_familiar = |((key, _), meaning): (&(String, Unit), &Option<Meaning>)| {
@@ -44,7 +43,11 @@ impl Textbook {
         let are_all_familiar = headings.iter().zip(&meanings).all(is_familiar);
         let (id, arrival) = (find(IDS).or(with_meaning(Meaning::Id)), find(ARRIVALS));
         let length = || with_meaning(Meaning::Runtime).or_else(|| find(LENGTHS));
-        let burst = find(BURSTS).or_else(|| length().filter(|_| arrival.is_some() && are_all_familiar))?;
+        // A table with other times is a log of jobs whose sizes are missing.
+        let lists_lengths =
+            id.is_some() && !meanings.iter().flatten().any(|meaning| meaning.role().is_moment());
+        let burst = find(BURSTS)
+            .or_else(|| length().filter(|_| (arrival.is_some() || lists_lengths) && are_all_familiar))?;
         let arrival = arrival.or(with_meaning(Meaning::Submit));
         // An unknown column, or a start, may be the arrival under another name.
         let is_known = |(place, pair)| place == burst || is_familiar(pair);

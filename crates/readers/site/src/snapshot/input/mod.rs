@@ -4,6 +4,7 @@ mod cells;
 mod columns;
 mod count;
 mod headings;
+mod implied;
 mod json;
 mod kubernetes;
 mod limits;

@@ -2,8 +2,8 @@
 //!
 //! # What a paste may contain
 //!
-//! Other output and remarks between the tables are skipped. After a command such as `squeue | grep ann`, rows in
-//! the default format need no header. Columns can be aligned with spaces, tabs or both.
+//! Other output and remarks between the tables are skipped. Rows of `squeue` need no header if they follow
+//! their command, or if the file starts with a row in the default or the long format. Columns can be aligned with spaces, tabs or both.
 //!
 //! If a skipped line looks like a pending or running job, the headline quotes it. It says that no jobs are pending
 //! only if the files have a queue and all of it was read.
@@ -16,9 +16,6 @@ const COMMANDS: [&str; 6] = ["squeue", "sinfo", "scontrol", "sacctmgr", "sprio",
 const PROMPT_ENDS: [char; 5] = ['$', '#', '%', '>', '❯'];
 /// The maximum number of words in a shell prompt.
 const PROMPT_WORDS: usize = 6;
-
-/// The header that `squeue -h` omits and that `squeue | grep` drops.
-pub(super) const DEFAULT_SQUEUE: &str = "JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)";
 
 /// Replaces the no-break spaces with which web pages align columns.
 pub(super) fn with_plain_spaces(text: &str) -> Cow<'_, str> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_model::calendar;
 
 use super::columns::Header;
-use super::{Input, Kind, pairs, paste, settings, unread, wrapped};
+use super::{Input, Kind, implied, pairs, paste, settings, unread, wrapped};
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::cautions;
 use crate::snapshot::record::Record;
@@ -36,11 +36,16 @@ pub(super) fn part_of(head: &str) -> Option<Part> {
     let head = &*wrapped::rejoin(head);
     let lines = head.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<&str> = lines.take(FIRST_LINES_OF_PASTE).collect();
+    if lines.first().is_some_and(|row| implied::of_row(row).is_some()) {
+        return Some(Part::Queue);
+    }
     let command = |line: &str| paste::command(line).filter(|_| !line.starts_with('#'));
     let reach = if lines.iter().any(|line| command(line).is_some()) { lines.len() } else { FIRST_LINES };
     let is_queue = |(index, line): (usize, &&str)| {
         let next = lines.get(index + 1).copied().unwrap_or_default();
-        Header::of(line).or_else(|| implied_header(line, next)).is_some_and(|header| header.kind == Kind::Job)
+        Header::of(line)
+            .or_else(|| implied::after_command(line, next))
+            .is_some_and(|header| header.kind == Kind::Job)
             || line.starts_with("JobId=") && pairs::printed(line, head).is_some()
     };
     let first = lines.iter().take(reach).find_map(|line| {
@@ -62,12 +67,6 @@ pub(super) fn part_of(head: &str) -> Option<Part> {
     // Without their command, such lines could just as well be a `slurm.conf`.
     let is_grepped = has_settings && lines.iter().any(|line| command(line) == Some("scontrol"));
     if has_queue { Some(Part::Queue) } else { first.or(is_grepped.then_some(Part::Configuration)) }
-}
-
-/// The default header of `squeue`, if `line` runs that command and `next` is a row without a header.
-fn implied_header(line: &str, next: &str) -> Option<Header> {
-    paste::command(line).filter(|name| *name == "squeue")?;
-    Header::of(paste::DEFAULT_SQUEUE).filter(|header| header.fits(next.trim()))
 }
 
 fn empty(line: &str) -> Option<Part> {
@@ -115,7 +114,6 @@ pub(super) fn read(
     input: &mut Input,
     assumptions: &mut Assumptions,
 ) -> Result<()> {
-    let mut open = Open::Nothing;
     let mut unfinished = None;
     let mut cluster = None;
     // The Slurm command whose output follows, until a list begins.
@@ -123,6 +121,8 @@ pub(super) fn read(
     let mut are_jobs_announced = false;
     let text = &*paste::with_plain_spaces(text);
     let text = &*wrapped::rejoin(text);
+    let first = text.lines().find(|line| !line.trim().is_empty());
+    let mut open = first.and_then(implied::of_row).map_or(Open::Nothing, Open::Table);
     let mut lines = (1..).zip(text.lines()).peekable();
     while let Some((number, whole)) = lines.next() {
         let spaced = whole.contains('\t').then(|| whole.replace('\t', " "));
@@ -160,7 +160,7 @@ pub(super) fn read(
             input.topology_yaml.extend([whole, "\n"]);
             continue;
         } else if paste::command(line).is_some() {
-            implied_header(line, following).map_or(Open::Nothing, Open::Table)
+            implied::after_command(line, following).map_or(Open::Nothing, Open::Table)
         } else if empty(line) == Some(Part::Nodes) {
             // Like a row of `sinfo` for a partition without nodes.
             input.add(Kind::Node, record);
