@@ -78,7 +78,7 @@ fn tell(
     // A slide is announced while the run is still on its way there.
     if !page.has_slides() {
         let caption = captions.shown();
-        announcer.revise_caption(|| caption.topic.is_announced().then(|| caption.text()));
+        announcer.revise_caption(caption.topic.is_announced().then_some((&caption.title, &caption.body)));
     }
     if let Some(text) = announcer.take(now) {
         browser.run(Command::Announce(&text));

@@ -320,7 +320,7 @@ impl<'a> Comparison<'a> {
         let (first, last) = (replicates.first(), replicates.last());
         match (first, last) {
             (Some(Replicate::Seed(a)), Some(Replicate::Seed(b))) if replicates.len() > 1 => {
-                let kind = a.to_string().replacen(&format!(":{}", a.seed), ":SEED", 1);
+                let kind = a.text_with_seed(&"SEED");
                 format!("{kind} with {} seeds from {} to {}", replicates.len(), a.seed, b.seed)
             }
             (Some(Replicate::Seed(recipe)), _) => recipe.to_string(),

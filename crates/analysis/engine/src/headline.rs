@@ -67,15 +67,15 @@ fn unstarted_jobs(trials: &[Trial]) -> String {
 }
 
 /// The headline for one policy on its workloads.
-pub fn of_policy(name: &str, trials: &[Trial]) -> String {
+pub fn of_policy(name: &str, trials: &[Trial]) -> Vec<String> {
     let jobs: u64 = trials.iter().map(|trial| trial.summary.jobs as u64).sum();
     let wait = mean(trials, &|trial| Metric::MeanWait.of(trial)).unwrap_or_default();
     let longest = trials.iter().map(|trial| trial.summary.max_wait_secs).fold(0.0, f64::max);
     let waits = format!("{} on average, and {} at most", rounded(wait), rounded(longest));
-    let mut text = match (jobs, unstarted(trials)) {
+    let first = match (jobs, unstarted(trials)) {
         (0, _) => format!("Under {name}, no job ran."),
         _ if none_finished(trials) => {
-            return format!("Under {name}, no job finished before the simulation ended.");
+            return vec![format!("Under {name}, no job finished before the simulation ended.")];
         }
         (_, 0) if longest <= 0.0 => format!("Under {name}, no job has to wait."),
         (_, 0) => format!("Under {name}, a job waits {waits}."),
@@ -87,23 +87,27 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
         }
         _ => format!("Under {name}, {} didn't start. The others wait {waits}.", unstarted_jobs(trials)),
     };
+    let mut sentences = vec![first];
     let worst = groups(trials).into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
     if let Some((group, own)) = worst.filter(|(_, own)| is_longer(*own, wait)) {
-        text += &format!(" Jobs {group} wait longest: {} on average.", rounded(own));
+        sentences.push(format!("Jobs {group} wait longest: {} on average.", rounded(own)));
     }
     if let jobs @ 1.. = trials.iter().map(|trial| trial.terms.timed_out.len() as u64).sum() {
         let runs =
             if trials.len() > 1 { format!(" in {}", counted(trials.len(), "run")) } else { String::new() };
-        text += &format!(" Time limits cut off {}{runs}.", count(jobs, "job"));
+        sentences.push(format!("Time limits cut off {}{runs}.", count(jobs, "job")));
     }
     if let Some(time) = completion(trials).filter(|_| has_preemptions(trials)) {
-        text +=
-            &format!(" With preemptions, a job finishes {} after its submission on average.", rounded(time));
+        sentences.push(format!(
+            "With preemptions, a job finishes {} after its submission on average.",
+            rounded(time)
+        ));
     }
     if let Some(served) = mean(trials, &|trial| Metric::Served.of(trial)) {
-        text += &format!(" Inference meets {} of its demand.", Metric::Served.text(served));
+        sentences.push(format!("Inference meets {} of its demand.", Metric::Served.text(served)));
     }
-    text + stopped(trials)
+    sentences.extend(stopped(trials));
+    sentences
 }
 
 fn none_finished(trials: &[Trial]) -> bool {
@@ -122,31 +126,41 @@ fn completion(trials: &[Trial]) -> Option<f64> {
     mean(trials, &|trial| Metric::MeanCompletion.of(trial))
 }
 
-fn stopped<'a>(trials: impl IntoIterator<Item = &'a Trial>) -> &'static str {
+fn stopped<'a>(trials: impl IntoIterator<Item = &'a Trial>) -> Option<String> {
     let is_stopped = trials.into_iter().any(|trial| trial.stopped.is_some());
-    if is_stopped { " The simulation ended before every job had finished." } else { "" }
+    is_stopped.then(|| "The simulation ended before every job had finished.".to_owned())
 }
 
 impl Comparison<'_> {
     /// Which policy has the shortest waits, and which jobs pay for that. If any of them preempts, the completion times come
     /// first. `titles` has a name for each policy.
     pub fn headline(&self, titles: &[String]) -> String {
+        self.sentences(titles).join(" ")
+    }
+
+    /// The parts of the headline. The first is the answer.
+    pub fn sentences(&self, titles: &[String]) -> Vec<String> {
         let trials = self.trials;
         if let ([name], [trials]) = (titles, trials) {
             return of_policy(name, trials);
         }
         if trials.iter().flatten().all(|trial| trial.summary.jobs == 0) {
-            return "No job could start on this cluster.".to_owned();
+            return vec!["No job could start on this cluster.".to_owned()];
         }
         let without_finished_jobs: Vec<String> = (0..trials.len())
             .filter(|policy| none_finished(&trials[*policy]))
             .map(|policy| titles[policy].clone())
             .collect();
         if without_finished_jobs.len() == trials.len() {
-            return "No job finished under any of these policies before the simulation ended.".to_owned();
+            return vec![
+                "No job finished under any of these policies before the simulation ended.".to_owned(),
+            ];
         }
         if trials.iter().flatten().any(|trial| trial.terms.fits_poorly) {
-            return format!("No policy can be named the winner, because {}.", Mismatch::PoorFit.reason());
+            return vec![format!(
+                "No policy can be named the winner, because {}.",
+                Mismatch::PoorFit.reason()
+            )];
         }
         let terms: Vec<_> = trials.iter().map(|own| Trial::terms_of(own)).collect();
         let mismatch = |one: usize, other: usize| Mismatch::between(&terms[one], &terms[other]);
@@ -175,10 +189,11 @@ impl Comparison<'_> {
                 .then(|| format!("No job finished under {}.", listed(without_finished_jobs, "or"))),
         );
         for group in &groups {
-            sentences.extend(self.completion_ranking(titles, group[0], &group[1..]));
-            sentences.extend(self.ranking(titles, group[0], &group[1..]));
+            sentences.extend(self.completion_ranking(titles, group[0], &group[1..]).unwrap_or_default());
+            sentences.extend(self.ranking(titles, group[0], &group[1..]).unwrap_or_default());
         }
-        sentences.join(" ") + stopped(trials.iter().flatten())
+        sentences.extend(stopped(trials.iter().flatten()));
+        sentences
     }
 
     /// Finds the rival that does best against `first`, and returns those two policies and their pair, with the better one second.
@@ -198,7 +213,7 @@ impl Comparison<'_> {
     }
 
     /// Like [`ranking`](Self::ranking), by completion time. `None` if no job was preempted.
-    fn completion_ranking(&self, titles: &[String], first: usize, rivals: &[usize]) -> Option<String> {
+    fn completion_ranking(&self, titles: &[String], first: usize, rivals: &[usize]) -> Option<Vec<String>> {
         rivals.iter().chain([&first]).find(|policy| has_preemptions(&self.trials[**policy]))?;
         let (policies, pair) =
             self.best_pair(first, rivals, |trials| Pair::of(Metric::MeanCompletion, trials))?;
@@ -206,24 +221,26 @@ impl Comparison<'_> {
             (policies.map(|policy| &titles[policy]), pair.means.map(rounded));
         let (soonest, doubt) =
             (if rivals.len() + 1 == titles.len() { "soonest" } else { "sooner" }, doubt(&pair));
-        let mut text = if pair.verdict.is_noise() && own != theirs {
+        let mut sentences = if pair.verdict.is_noise() && own != theirs {
             unclear("completion time", [other, name], &pair)
         } else if own == theirs {
-            format!("A job finishes {own} after its submission on average under both {name} and {other}.")
+            vec![format!(
+                "A job finishes {own} after its submission on average under both {name} and {other}."
+            )]
         } else {
-            format!(
+            vec![format!(
                 "Jobs finish {soonest} under {name}: {own} after submission on average, compared with {theirs} under \
                  {other}{doubt}."
-            )
+            )]
         };
         if let jobs @ 1.. = self.trials[first].iter().map(|trial| trial.terms.unfinished.len() as u64).sum() {
-            text += &format!(" This leaves out {} that neither one finished.", count(jobs, "job"));
+            sentences.push(format!("This leaves out {} that neither one finished.", count(jobs, "job")));
         }
-        Some(text)
+        Some(sentences)
     }
 
     /// Compares the waits of the policy `first` with those of the best of its `rivals`.
-    fn ranking(&self, titles: &[String], first: usize, rivals: &[usize]) -> Option<String> {
+    fn ranking(&self, titles: &[String], first: usize, rivals: &[usize]) -> Option<Vec<String>> {
         let ([other, best], pair) = self.best_pair(first, rivals, Pair::of_waits)?;
         let ([other_name, name], [theirs, own]) = ([&titles[other], &titles[best]], pair.means.map(rounded));
         if pair.verdict.is_noise() && own != theirs {
@@ -231,7 +248,7 @@ impl Comparison<'_> {
         }
         let covers_all = rivals.len() + 1 == titles.len();
         let shortest = if covers_all { "shortest" } else { "shorter" };
-        let mut text = if !self.any_waited() {
+        let answer = if !self.any_waited() {
             "No job has to wait under any of these policies, so this cluster is too large to show a difference.".to_owned()
         } else if own == theirs {
             format!("A job waits {own} on average under both {name} and {other_name}.")
@@ -240,38 +257,42 @@ impl Comparison<'_> {
                 "Waits are {shortest} under {name}: {own} on average, compared with {theirs} under {other_name}."
             )
         };
-        let runs = pair.paired.difference.n;
+        let (mut sentences, runs) = (vec![answer], pair.paired.difference.n);
         if runs > 1 && own != theirs {
-            text += &format!(
-                " They are shorter in {} of {}{}.",
+            sentences.push(format!(
+                "They are shorter in {} of {}{}.",
                 pair.paired.better,
                 count(runs, "run"),
                 doubt(&pair)
-            );
+            ));
         }
         let losses = losses(&self.trials[best], &self.trials[other]);
         if !losses.is_empty() {
-            text += &format!(" But under {name}, {}.", losses.join(", and "));
+            sentences.push(format!("But under {name}, {}.", losses.join(", and ")));
         } else if own != theirs {
-            text += &format!(" No size of job waits much longer than under {other_name}.");
+            sentences.push(format!("No size of job waits much longer than under {other_name}."));
         }
         if unstarted(&self.trials[best]) > 0 {
-            text +=
-                &format!(" This leaves out {} that neither one started.", unstarted_jobs(&self.trials[best]));
+            sentences.push(format!(
+                "This leaves out {} that neither one started.",
+                unstarted_jobs(&self.trials[best])
+            ));
         }
-        Some(text)
+        Some(sentences)
     }
 }
 
 /// A finding without a winner. The second policy has the lower mean.
-fn unclear(noun: &str, [other, name]: [&String; 2], pair: &Pair<'_>) -> String {
+fn unclear(noun: &str, [other, name]: [&String; 2], pair: &Pair<'_>) -> Vec<String> {
     let [theirs, own] = pair.means.map(rounded);
     let (wins, runs) = (pair.paired.better, count(pair.paired.difference.n, "run"));
     let ending = if pair.verdict == Verdict::Uneven { ", but by very uneven amounts" } else { doubt(pair) };
-    format!(
-        "There is no clear difference in {noun}: {own} on average under {name}, and {theirs} under {other}. \
-         It was lower under {name} in {wins} of {runs}{ending}."
-    )
+    vec![
+        format!(
+            "There is no clear difference in {noun}: {own} on average under {name}, and {theirs} under {other}."
+        ),
+        format!("It was lower under {name} in {wins} of {runs}{ending}."),
+    ]
 }
 
 fn doubt(pair: &Pair<'_>) -> &'static str {

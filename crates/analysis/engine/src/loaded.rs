@@ -144,10 +144,7 @@ impl RunSource {
 pub(crate) fn jobs_file(trace: &Workload) -> Result<String, Error> {
     // Generated jobs start shortly after time 0. Without `from_zero`, reading the file would shift them to 0.
     let starts_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
-    let more = if starts_late { ",\"from_zero\":true," } else { "," };
-    let mut bytes = Vec::new();
-    write(trace, WriteFormat::Json, &mut bytes).map_err(invalid)?;
-    Ok(String::from_utf8_lossy(&bytes).replacen(',', more, 1))
+    switchyard_workload::jobs_json(trace, starts_late).map_err(invalid)
 }
 
 fn invalid(problem: impl std::fmt::Display) -> Error {

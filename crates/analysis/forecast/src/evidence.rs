@@ -45,6 +45,9 @@ pub struct Unknown {
     /// Whether the sentence quotes the cluster's warning about the pod, so that the headline needn't repeat it.
     #[serde(skip)]
     pub(super) quotes_warning: bool,
+    /// What isn't modeled, if the sentence says only that.
+    #[serde(skip)]
+    pub(super) unmodeled: Option<String>,
 }
 
 /// The kinds of missing knowledge, in order of importance.
@@ -72,6 +75,7 @@ impl Unknown {
             command: (!command.is_empty()).then(|| command.to_owned()),
             is_guessed_start: false,
             quotes_warning: false,
+            unmodeled: None,
         }
     }
 
@@ -202,7 +206,7 @@ impl Evidence {
             };
             let unknown =
                 Unknown::new(kind, gap.sentence.clone(), gap.command.as_deref().unwrap_or_default());
-            evidence.add(unknown, gap.jobs.clone());
+            evidence.add(Unknown { unmodeled: gap.unmodeled.clone(), ..unknown }, gap.jobs.clone());
         }
         evidence
     }

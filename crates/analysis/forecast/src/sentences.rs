@@ -97,16 +97,16 @@ fn reported_first(live: &LiveCluster, job: JobId, unknown: &Unknown) -> Option<S
 
 /// Joins adjacent warnings about what isn't modeled into one sentence.
 fn merge_unmodeled(unknowns: &[Unknown]) -> Vec<Unknown> {
-    let mut merged: Vec<Unknown> = Vec::new();
-    for unknown in unknowns {
-        match (merged.last_mut(), unknown.sentence.strip_prefix(Gap::UNMODELED_LEAD)) {
-            (Some(last), Some(what)) if last.sentence.starts_with(Gap::UNMODELED_LEAD) => {
-                last.sentence = format!("{} or {what}", last.sentence.trim_end_matches('.'));
-            }
-            _ => merged.push(unknown.clone()),
+    let merged = |group: &[Unknown]| {
+        let things: Vec<&str> = group.iter().filter_map(|one| one.unmodeled.as_deref()).collect();
+        let first = group[0].clone();
+        if things.is_empty() {
+            first
+        } else {
+            Unknown { sentence: Gap::unmodeled_sentence(&things), ..first }
         }
-    }
-    merged
+    };
+    unknowns.chunk_by(|one, next| one.unmodeled.is_some() && next.unmodeled.is_some()).map(merged).collect()
 }
 
 /// When a job starts, or why that is unknown.

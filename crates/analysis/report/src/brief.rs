@@ -24,7 +24,7 @@ type Rows = Vec<Vec<String>>;
 /// The summary of a result.
 #[derive(Clone, Debug, Default)]
 pub struct Brief {
-    /// The answer, in sentences.
+    /// The answer, followed by the sentences that support it.
     pub above: Vec<String>,
     /// The table. An empty row starts another one.
     pub rows: Rows,
@@ -67,7 +67,7 @@ fn wrapped(text: &str) -> String {
 
 pub fn replay(single: &SingleRun, trial: &Trial, recorded: Option<&Check>) -> Brief {
     let (trials, workload) = (slice::from_ref(trial), &single.instance.workload);
-    let mut above = vec![headline::of_policy(&single.instance.policy.name, trials)];
+    let mut above = headline::of_policy(&single.instance.policy.name, trials);
     above.extend(recorded.map(fit).into_iter().chain(trial.queue_notes.not_modeled()));
     let jobs = count(workload.jobs.len() as u64, "job");
     let scope = format!("{jobs} from {}, on {}.", workload.name, described(&single.run.fleet));
@@ -75,7 +75,7 @@ pub fn replay(single: &SingleRun, trial: &Trial, recorded: Option<&Check>) -> Br
 }
 
 pub fn comparison(comparison: &Comparison<'_>) -> Brief {
-    let mut above = vec![comparison.headline(&comparison.titles())];
+    let mut above = comparison.sentences(&comparison.titles());
     above.extend(comparison.recorded.map(fit).into_iter().chain(comparison.unmodeled_settings()));
     above.extend(comparison.recorded.and_then(Check::slices_note));
     let scope = format!("Simulated {} on {}.", comparison.workloads(), described(&comparison.design.fleet));

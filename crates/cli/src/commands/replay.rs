@@ -106,7 +106,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     } else if args.length.is_brief() && !args.metric_args.metrics {
         show::length::summary(brief::replay(&single, &results.trial, results.recorded.as_ref()))
     } else {
-        let headline = headline::of_policy(&policy.name, std::slice::from_ref(&results.trial));
+        let headline = headline::of_policy(&policy.name, std::slice::from_ref(&results.trial)).join(" ");
         let tables = show::with_headline(&headline, &replay_table::page(args, &single, &results));
         show::recorded::around(&tables, results.recorded.as_ref())
     };

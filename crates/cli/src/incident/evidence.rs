@@ -18,9 +18,7 @@ fn misfit(world: &World, check: &Check) -> Option<String> {
             .fold("prints".to_owned(), |seen, line| format!("{seen}\n    {line}")),
     };
     // A mistyped command would trivially pass any check for absent text.
-    let is_unknown = ["command not found", "not supported here", "usage: "]
-        .iter()
-        .any(|words| answer.text.contains(words));
+    let is_unknown = answer.status == switchyard_terminal::Status::Misuse;
     (is_unknown || !check.holds((!answer.hangs).then_some(&answer.text)))
         .then(|| format!("\"{}\" {seen}", check.run))
 }

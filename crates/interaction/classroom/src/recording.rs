@@ -305,10 +305,7 @@ fn job_lines(source: &RunSource, world: &World, end: SimTime) -> Result<Vec<Stri
         .filter(|job| job.spec.submit <= end || Some(job.spec.id) == highest)
         .cloned()
         .collect();
-    let mut bytes = Vec::new();
-    write(&workload, WriteFormat::Json, &mut bytes).map_err(|error| error.to_string())?;
-    // Otherwise the reader would move the first job to time 0.
-    let text = String::from_utf8_lossy(&bytes).replacen(',', ",\"from_zero\":true,", 1);
+    let text = switchyard_workload::jobs_json(&workload, true).map_err(|error| error.to_string())?;
     Ok(text.lines().map(str::to_owned).collect())
 }
 

@@ -115,7 +115,7 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
         }
         words = command.iter().copied().chain(piped.split_whitespace()).collect();
     }
-    let Some((&name, rest)) = words.split_first() else { return refuse!("usage: sudo COMMAND") };
+    let Some((&name, rest)) = words.split_first() else { return crate::misuse!("usage: sudo COMMAND") };
     let Some(program) = Program::named(name) else {
         let hint = match context.world.fleet().nodes().iter().find(|node| node.capacity.gpus > 0) {
             Some(node) if name == "nvidia-smi" => {
@@ -129,7 +129,7 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
             _ => remote::instead(name)
                 .unwrap_or_else(|| "Run \"help\" to list the available commands.".to_owned()),
         };
-        return refuse!("bash: {name}: command not found\n{hint}");
+        return crate::misuse!("bash: {name}: command not found\n{hint}");
     };
     if rest.iter().take_while(|word| **word != "--").any(|word| matches!(*word, "--help" | "--usage")) {
         return Ok(help::about(program));
@@ -161,7 +161,7 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
 
 fn su(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let [name] = *options.operands.strip_prefix(&["-"]).unwrap_or(&options.operands) else {
-        return refuse!("usage: su NAME");
+        return crate::misuse!("usage: su NAME");
     };
     if !context.has_user(name) {
         return refuse!(

@@ -116,7 +116,7 @@ impl<'a> Context<'a> {
     /// The hardware, for a command that can't answer without it.
     pub(super) fn fabric(&self, command: &str) -> Result<&'a Fabric, Complaint> {
         self.world.fabric().ok_or_else(|| {
-            Complaint(format!(
+            Complaint::new(format!(
                 "{command}: this cluster has no hardware model\nChoose a hardware preset under Build a cluster, or set \"hardware\" in the scenario."
             ))
         })

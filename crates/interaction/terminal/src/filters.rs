@@ -41,7 +41,7 @@ pub(super) fn grep(options: &Options<'_>, lines: &[&str]) -> Printed {
         _ => Extent::Any,
     };
     let pattern = Pattern::new(&patterns, syntax, extent, options.has("-i"))
-        .map_err(|why| Complaint(format!("grep: {why}")))?;
+        .map_err(|why| Complaint::new(format!("grep: {why}")))?;
     let context = |key| options.number(options.value(key).or(options.value("-C")).unwrap_or("0"));
     let (before, after) = (context("-B")?, context("-A")?);
     let most = options.number_of("-m")?.unwrap_or(usize::MAX);
@@ -118,8 +118,9 @@ pub(super) fn uniq(options: &Options<'_>, lines: &[&str]) -> Printed {
 
 fn separator(options: &Options<'_>, key: &str) -> Result<Option<char>, Complaint> {
     let letter = |text: &str| {
-        text.parse()
-            .map_err(|_| Complaint(format!("{}: the delimiter must be a single character", options.tool)))
+        text.parse().map_err(|_| {
+            Complaint::new(format!("{}: the delimiter must be a single character", options.tool))
+        })
     };
     options.value(key).map(letter).transpose()
 }
@@ -155,7 +156,7 @@ pub(super) fn cut(options: &Options<'_>, lines: &[&str]) -> Printed {
 pub(super) fn awk(options: &Options<'_>, lines: &[&str]) -> Printed {
     let program = options.operands.join(" ").replace(' ', "");
     let unsupported =
-        || Complaint("awk: this terminal only supports programs like '{print $1, $NF}'".to_owned());
+        || Complaint::new("awk: this terminal only supports programs like '{print $1, $NF}'".to_owned());
     let list =
         program.strip_prefix("{print$").and_then(|rest| rest.strip_suffix('}')).ok_or_else(unsupported)?;
     let mut columns = Vec::new();

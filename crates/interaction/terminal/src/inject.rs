@@ -43,7 +43,7 @@ fn fault(context: &Context<'_>, options: &Options<'_>) -> Result<Option<Fault>, 
     }
     let Some((word, rest)) = options.operands.split_first() else { return Ok(None) };
     let kind = FaultKind::try_from((*word).to_owned())
-        .map_err(|error| Complaint(format!("{}: {error}", options.tool)))?;
+        .map_err(|error| Complaint::new(format!("{}: {error}", options.tool)))?;
     let node = |name: &str| match context.nodes(name).as_deref() {
         Ok(&[node]) => Ok(Some(node)),
         _ => Err(options.invalid("node", name)),
@@ -62,13 +62,13 @@ fn fault(context: &Context<'_>, options: &Options<'_>) -> Result<Option<Fault>, 
         (Scope::Leaf, [leaf]) => fault.leaf = index(leaf)?,
         (Scope::Spine, [spine]) => fault.spine = index(spine)?,
         (Scope::Job, [job]) => fault.job = Some(JobId(job.parse().map_err(|_| options.invalid("job", job))?)),
-        _ => return refuse!("usage: {} {word}{}", options.tool, targets(kind)),
+        _ => return crate::misuse!("usage: {} {word}{}", options.tool, targets(kind)),
     }
     Ok(Some(fault))
 }
 
 fn give(context: &Context<'_>, command: Command) -> Printed {
-    context.give(command).map(|()| String::new()).map_err(Complaint)
+    context.give(command).map(|()| String::new()).map_err(Complaint::new)
 }
 
 pub(super) fn inject(context: &Context<'_>, options: &Options<'_>) -> Printed {
@@ -120,6 +120,6 @@ pub(super) fn daemon(context: &Context<'_>, options: &Options<'_>) -> Printed {
         [name, word] if let Some((daemon, mode)) = named(name, word) => {
             give(context, Command::SetDaemon { daemon, mode })
         }
-        _ => refuse!("usage: daemon [reaper|validator|ports off|observe|enforce]"),
+        _ => crate::misuse!("usage: daemon [reaper|validator|ports off|observe|enforce]"),
     }
 }

@@ -86,7 +86,7 @@ fn allocate<'a>(
 ) -> Result<Vec<&'a Node>, Complaint> {
     let listed = options.value("-w").map(|list| context.nodes(list)).transpose();
     let listed = listed
-        .map_err(|_| Complaint(format!("{NO_ALLOCATION}: Invalid node name specified")))?
+        .map_err(|_| Complaint::new(format!("{NO_ALLOCATION}: Invalid node name specified")))?
         .unwrap_or_default();
     let count = count.map_or(listed.len().max(1), |count| count as usize);
     if count > context.world.agents().len() {
@@ -114,7 +114,7 @@ pub(super) fn mpirun(context: &Context<'_>, words: &[&str]) -> Printed {
         .collect();
     let (options, benchmark) = split("mpirun", MPIRUN_OPTIONS, &words)?;
     let Some(list) = options.list("-H").filter(|list| !list.is_empty()) else {
-        return refuse!("usage: mpirun -H NODE[:SLOTS],NODE[:SLOTS] [-np COUNT] PROGRAM");
+        return crate::misuse!("usage: mpirun -H NODE[:SLOTS],NODE[:SLOTS] [-np COUNT] PROGRAM");
     };
     let per_node = options.count("-N", "number of processes")?;
     let mut hosts: Hosts<'_> = Vec::new();
@@ -126,7 +126,7 @@ pub(super) fn mpirun(context: &Context<'_>, words: &[&str]) -> Printed {
             .filter(|slots| *slots > 0)
             .ok_or_else(|| options.invalid("number of slots", slots))?;
         let nodes = context.nodes(names).map_err(|name| {
-            Complaint(format!("ssh: Could not resolve hostname {name}: Name or service not known"))
+            Complaint::new(format!("ssh: Could not resolve hostname {name}: Name or service not known"))
         })?;
         for node in nodes.into_iter().filter_map(|node| context.world.fleet().node(node)) {
             if !Host::Node(node).is_reachable(context) {

@@ -69,16 +69,40 @@ const READ_ONLY: &str =
 
 /// A command's error message. Nothing on its command line takes effect.
 #[derive(Debug)]
-struct Complaint(String);
+struct Complaint(String, Status);
+
+/// How a command line ended.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Status {
+    /// Every command worked.
+    #[default]
+    Success,
+    /// A command was understood, but failed.
+    Failure,
+    /// The terminal has no such command or option, or its arguments are wrong.
+    Misuse,
+}
+
+impl Complaint {
+    const fn new(text: String) -> Complaint {
+        Complaint(text, Status::Failure)
+    }
+}
 
 /// A command's standard output.
 type Printed = Result<String, Complaint>;
 
 /// Builds an `Err(Complaint)` from the arguments of `format!`.
 macro_rules! refuse {
-    ($($text:tt)*) => { Err($crate::Complaint(format!($($text)*))) };
+    ($($text:tt)*) => { Err($crate::Complaint::new(format!($($text)*))) };
 }
 use refuse;
+
+/// Like `refuse!`, for a command line that the terminal doesn't understand.
+macro_rules! misuse {
+    ($($text:tt)*) => { Err($crate::Complaint(format!($($text)*), $crate::Status::Misuse)) };
+}
+use misuse;
 
 /// The result of entering a command line.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -90,7 +114,8 @@ pub struct Answer {
     /// Whether the command is blocked on something that has stalled, so that its output isn't shown yet.
     pub hangs: bool,
     clears_screen: bool,
-    has_failed: bool,
+    /// How the command line ended.
+    pub status: Status,
     /// Whether `sinfo` marked a node as not responding.
     lists_silent_nodes: bool,
 }
@@ -122,11 +147,9 @@ fn respond(context: &Context<'_>, line: &str) -> Answer {
     let aside = context.aside.take();
     match printed {
         Ok(text) => Answer { text: text + &aside.text, ..aside },
-        Err(Complaint(text)) => Answer {
-            text: format!("{}\n{}", text.trim_end(), aside.text),
-            has_failed: true,
-            ..Answer::default()
-        },
+        Err(Complaint(text, status)) => {
+            Answer { text: format!("{}\n{}", text.trim_end(), aside.text), status, ..Answer::default() }
+        }
     }
 }
 

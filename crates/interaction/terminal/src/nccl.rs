@@ -70,7 +70,9 @@ pub(super) fn on_login_host(context: &Context<'_>, options: &Options<'_>) -> Pri
 /// Runs a program with this many processes on each node. Each process uses the next GPUs of its node, `-g` for each of its threads.
 pub(super) fn run(context: &Context<'_>, hosts: &[(&Node, u32)], options: &Options<'_>) -> Printed {
     let tool = options.tool;
-    let Some(collective) = collective_of(tool) else { return refuse!("bash: {tool}: command not found") };
+    let Some(collective) = collective_of(tool) else {
+        return crate::misuse!("bash: {tool}: command not found");
+    };
     if let Some(word) = options.operands.first() {
         return refuse!("{tool}: unexpected argument {word}\nSupported options: {OPTIONS}");
     }
@@ -247,7 +249,7 @@ fn microseconds(time: f64) -> String {
 fn failure(context: &Context<'_>, hosts: &[(&Node, u32)], error: MeasureError) -> Complaint {
     let first = hosts.first().map_or("", |(node, _)| &node.name);
     let MeasureError::Failed(part) = error else {
-        return Complaint(format!("{first}: Test NCCL failure 'invalid usage'\n({error}.)"));
+        return Complaint::new(format!("{first}: Test NCCL failure 'invalid usage'\n({error}.)"));
     };
     let is_used = |node: &NodeId| hosts.iter().any(|(host, _)| host.id == *node);
     let name = part
@@ -260,5 +262,5 @@ fn failure(context: &Context<'_>, hosts: &[(&Node, u32)], error: MeasureError) -
         Part::NvLink(..) => "uncorrectable NVLink error detected during the execution",
         _ => "unspecified launch failure",
     };
-    Complaint(format!("{name}: Test CUDA failure '{message}'\n(To see why, run: ssh {name} dmesg)"))
+    Complaint::new(format!("{name}: Test CUDA failure '{message}'\n(To see why, run: ssh {name} dmesg)"))
 }

@@ -47,7 +47,7 @@ impl<'a> Options<'a> {
         let mut options = Options { tool, given: Vec::new(), operands: Vec::new() };
         let find = |name: &str| match entry(known, name) {
             Some(entry) => Ok((names(entry).next().unwrap_or_default(), entry.contains('='))),
-            None => refuse!(
+            None => crate::misuse!(
                 "{tool}: option '{name}' is not supported in this terminal\nRun \"{tool} --help\" to list the supported options."
             ),
         };
@@ -150,7 +150,7 @@ impl<'a> Options<'a> {
     }
 
     pub(super) fn invalid(&self, what: &str, found: &str) -> Complaint {
-        Complaint(format!("{}: error: Invalid {what}: {found}", self.tool))
+        Complaint::new(format!("{}: error: Invalid {what}: {found}", self.tool))
     }
 }
 

@@ -29,13 +29,14 @@ pub(super) fn create(context: &Context<'_>, words: &[&str]) -> Printed {
     for word in words.iter().filter(|word| keyword("reservation", word).is_none()) {
         let setting = word.split_once('=').and_then(|(key, value)| Some((keyword(KNOWN, key)?, value)));
         settings.push(setting.ok_or_else(|| {
-            Complaint(format!(
+            Complaint::new(format!(
                 "scontrol: error: Unknown parameter {word}.  No reservation created.\nSupported: {KEYS}"
             ))
         })?);
     }
     let value = |key: &str| settings.iter().rev().find(|(other, _)| *other == key).map(|(_, value)| *value);
-    let refusal = |problem: &str| Complaint(format!("scontrol: error: {problem}.  No reservation created."));
+    let refusal =
+        |problem: &str| Complaint::new(format!("scontrol: error: {problem}.  No reservation created."));
     let moment =
         |text: &str| context.future_moment(text).ok_or_else(|| refusal(&format!("Invalid time {text}")));
     let start = moment(value("starttime").ok_or_else(|| refusal("A start time must be given"))?)?;
@@ -94,9 +95,9 @@ fn listed_nodes(
 ) -> Result<Vec<NodeId>, Complaint> {
     let nodes = match list.eq_ignore_ascii_case("all") {
         true => context.world.fleet().nodes().iter().map(|node| node.id).collect(),
-        false => {
-            context.nodes(list).map_err(|_| Complaint(format!("{FAILED}: Invalid node name specified")))?
-        }
+        false => context
+            .nodes(list)
+            .map_err(|_| Complaint::new(format!("{FAILED}: Invalid node name specified")))?,
     };
     let availability = Availability::of(context.world);
     let mut free = availability.during(period.start, period.end);
@@ -144,7 +145,7 @@ pub(super) fn delete(context: &Context<'_>, words: &[&str]) -> Printed {
         _ => None,
     };
     let Some((_, name)) = setting.filter(|(key, _)| keyword("reservationname", key).is_some()) else {
-        return refuse!("usage: scontrol delete ReservationName=NAME");
+        return crate::misuse!("usage: scontrol delete ReservationName=NAME");
     };
     let failed = format!("delete_reservation ReservationName={name}");
     context.controller(&failed)?;
@@ -155,5 +156,5 @@ pub(super) fn delete(context: &Context<'_>, words: &[&str]) -> Printed {
 }
 
 fn give(context: &Context<'_>, command: Command, failed: &str) -> Result<(), Complaint> {
-    context.give(command).map_err(|why| Complaint(format!("{failed}\n({why})")))
+    context.give(command).map_err(|why| Complaint::new(format!("{failed}\n({why})")))
 }

@@ -34,7 +34,7 @@ const REFUSED: &str = "sacct: error: slurm_persist_conn_open_without_init: faile
 pub(super) fn connect(context: &Context<'_>, tool: &str) -> Result<(), Complaint> {
     let world = context.world;
     if world.accounting().is_down() {
-        return Err(Complaint(REFUSED.replace("sacct", tool)));
+        return Err(Complaint::new(REFUSED.replace("sacct", tool)));
     }
     context.aside.borrow_mut().hangs |=
         world.accounting().is_frozen() || world.operations().accounting_is_stalled(world.now());

@@ -12,7 +12,10 @@ const FIELDS: &str = "Cluster Account User Share GrpJobs MaxJobs";
 
 pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let usage = || {
-        refuse!("usage: sacctmgr show assoc [account=NAME] [user=NAME] [format={}]", FIELDS.replace(' ', ","))
+        crate::misuse!(
+            "usage: sacctmgr show assoc [account=NAME] [user=NAME] [format={}]",
+            FIELDS.replace(' ', ",")
+        )
     };
     let ["show" | "list", entity, conditions @ ..] = &*options.operands else { return usage() };
     let mut fields: Vec<_> = FIELDS.split(' ').filter(|field| *field != "Share").collect();

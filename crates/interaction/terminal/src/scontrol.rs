@@ -209,7 +209,7 @@ fn update_nodes(context: &Context<'_>, list: &str, state: Option<&str>, reason: 
     context.controller("slurm_update error")?;
     let nodes = context
         .nodes(list)
-        .map_err(|name| Complaint(format!("slurm_update error: Invalid node name specified: {name}")))?;
+        .map_err(|name| Complaint::new(format!("slurm_update error: Invalid node name specified: {name}")))?;
     let cluster = context.world.cluster_state();
     let mut refused = Vec::new();
     for node in nodes {

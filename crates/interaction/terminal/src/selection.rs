@@ -109,9 +109,9 @@ pub(super) fn filter(
     for &(key, field) in by.iter().chain(&[("-u", "User"), ("--me", "User")]) {
         let Some(list) = options.value(key) else { continue };
         let nodes: Vec<NodeId> = match field {
-            "NodeList" => context
-                .nodes(list)
-                .map_err(|name| Complaint(format!("{}: error: Invalid node name {name}", options.tool)))?,
+            "NodeList" => context.nodes(list).map_err(|name| {
+                Complaint::new(format!("{}: error: Invalid node name {name}", options.tool))
+            })?,
             _ => Vec::new(),
         };
         let me = (key == "--me").then(|| context.me());

@@ -48,7 +48,7 @@ pub(super) fn pipeline(line: &str, user: &dyn Fn() -> String) -> Result<Vec<Vec<
             // Errors already appear with the output.
             (None, '2') if word.is_none() && rest.starts_with(">&1") => letters = rest[">&1".len()..].chars(),
             (None, ';' | '&' | '<' | '>') => {
-                return refuse!(
+                return crate::misuse!(
                     "bash: '{letter}' is not supported in this terminal. Enter one command or pipeline at a time."
                 );
             }

@@ -159,7 +159,7 @@ fn nodes(context: &Context<'_>, options: &Options<'_>, list: Option<&str>) -> Pr
     let listed = list
         .map(|list| context.nodes(list))
         .transpose()
-        .map_err(|name| Complaint(format!("Node {name} not found")))?;
+        .map_err(|name| Complaint::new(format!("Node {name} not found")))?;
     let rows = NodeRow::all(context.world);
     let mut partitions = vec![Vec::new(); rows.len()];
     for partition in context.partitions() {

@@ -66,7 +66,7 @@ pub(super) fn sreport(context: &Context<'_>, options: &Options<'_>) -> Printed {
         return refuse!("sreport: this terminal only supports the cluster utilization report\n{USAGE}");
     }
     if let Some(condition) = conditions.first() {
-        return refuse!(
+        return crate::misuse!(
             "sreport: {condition} is not supported in this terminal. The report always covers the whole run."
         );
     }

@@ -25,7 +25,7 @@ pub struct Arguments<'a> {
 /// # Errors
 /// With the shell's message, if the terminal doesn't support the line's syntax.
 pub fn pipeline(line: &str) -> Result<Vec<Vec<String>>, String> {
-    shell::pipeline(line, &|| "root".to_owned()).map_err(|Complaint(text)| text)
+    shell::pipeline(line, &|| "root".to_owned()).map_err(|Complaint(text, _)| text)
 }
 
 fn known_options(name: &str, place: Place) -> &'static str {
@@ -46,6 +46,7 @@ pub fn options_of(name: &str, place: Place) -> impl Iterator<Item = &'static str
 /// # Errors
 /// With the command's message, if an option is unknown or lacks its value.
 pub fn arguments<'a>(name: &'a str, words: &[&'a str], place: Place) -> Result<Arguments<'a>, String> {
-    let options = Options::parse(name, known_options(name, place), words).map_err(|Complaint(text)| text)?;
+    let options =
+        Options::parse(name, known_options(name, place), words).map_err(|Complaint(text, _)| text)?;
     Ok(Arguments { options: options.keys().collect(), operands: options.operands })
 }

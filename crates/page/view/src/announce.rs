@@ -39,6 +39,8 @@ pub enum Topic {
 struct Waiting {
     topic: Topic,
     text: String,
+    /// A caption's supporting line, which is spoken only once in a run.
+    explanation: String,
     since: f64,
 }
 
@@ -66,16 +68,26 @@ impl Announcer {
             return;
         }
         match self.waiting.iter_mut().find(|waiting| waiting.topic == topic) {
-            Some(waiting) => text.clone_into(&mut waiting.text),
-            None => self.waiting.push(Waiting { topic, text: text.to_owned(), since: now }),
+            Some(waiting) => (waiting.text, waiting.explanation) = (text.to_owned(), String::new()),
+            None => self.waiting.push(Waiting {
+                topic,
+                text: text.to_owned(),
+                explanation: String::new(),
+                since: now,
+            }),
         }
     }
 
     /// Brings a caption that is waiting its turn up to date, or withdraws it if it has left the screen.
-    pub fn revise_caption(&mut self, text: impl FnOnce() -> Option<String>) {
+    pub fn revise_caption(&mut self, title_and_body: Option<(&str, &str)>) {
         if let Some(place) = self.waiting.iter().position(|waiting| waiting.topic == Topic::Caption) {
             let waiting = self.waiting.remove(place);
-            self.waiting.extend(text().map(|text| Waiting { text, ..waiting }));
+            let revised = |(title, body): (&str, &str)| Waiting {
+                text: title.to_owned(),
+                explanation: body.to_owned(),
+                ..waiting
+            };
+            self.waiting.extend(title_and_body.map(revised));
         }
     }
 
@@ -95,28 +107,16 @@ impl Announcer {
         {
             return None;
         }
-        let Waiting { topic, mut text, .. } = self.waiting.remove(place);
-        if topic == Topic::Caption {
-            text = self.without_old_explanations(&text);
+        let Waiting { mut text, explanation, .. } = self.waiting.remove(place);
+        let pattern = without_digits(&explanation);
+        if !explanation.is_empty() && !self.explained.contains(&pattern) {
+            self.explained.push(pattern);
+            text.extend([" ", &explanation]);
         }
         self.pause_until = now + PAUSE;
         self.speaks_until = now + text.split_whitespace().count() as f64 / WORDS_PER_SECOND;
         self.told.push((without_digits(&text), now));
         Some(text)
-    }
-
-    /// A caption's first sentence is its news. The others explain it, and each is spoken only once.
-    fn without_old_explanations(&mut self, caption: &str) -> String {
-        let mut sentences = caption.split_inclusive(". ");
-        let mut text = sentences.next().unwrap_or_default().to_owned();
-        for sentence in sentences {
-            let pattern = without_digits(sentence.trim_end());
-            if !self.explained.contains(&pattern) {
-                self.explained.push(pattern);
-                text += sentence;
-            }
-        }
-        text.trim_end().to_owned()
     }
 }
 

@@ -116,7 +116,9 @@ pub use switchyard_text::ReadError;
 pub use table_error::TableError;
 pub use transform::{LoadScale, PartitionMove, Shake, Slice, TransformError};
 pub use workload::{Recorded, Status, SwfRest, Workload};
-pub use write::{Lost, UnknownWriteFormat, WriteFormat, WriteReport, csv_row, is_written, text_cell, write};
+pub use write::{
+    Lost, UnknownWriteFormat, WriteFormat, WriteReport, csv_row, is_written, jobs_json, text_cell, write,
+};
 
 /// A trace format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

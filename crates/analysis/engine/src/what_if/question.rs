@@ -105,23 +105,35 @@ impl Change {
     }
 }
 
+impl Change {
+    /// Its spelling, with `equals` between its key and its value. Of several changes, only the first gets that sign.
+    fn text(&self, equals: char) -> String {
+        match self {
+            Change::MoreNodes(more) => format!("nodes{equals}{more:+}"),
+            Change::File(key, path) => format!("{key}{equals}{path}"),
+            Change::Several(all) => {
+                let signs = [equals].into_iter().chain(std::iter::repeat('='));
+                all.iter().zip(signs).map(|(change, sign)| change.text(sign)).collect::<Vec<_>>().join(AND)
+            }
+            Change::FixedSplit => format!("split{equals}fixed"),
+            Change::Early(early) => format!("early{equals}{}", duration::print(*early)),
+            Change::Quota(team, gpus) => format!("{}:{team}{equals}{gpus}", table::QUOTA),
+            Change::Borrow(team, limit) => {
+                format!("{}:{team}{equals}{}", table::BORROW, values::print_borrowing(*limit))
+            }
+            _ => {
+                let spec = self.spec();
+                spec.given()
+                    .map(|setting| format!("{setting}{equals}{}", spec.get(setting).unwrap_or_default()))
+                    .collect()
+            }
+        }
+    }
+}
+
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Change::MoreNodes(more) => return write!(f, "nodes={more:+}"),
-            Change::File(key, path) => return write!(f, "{key}={path}"),
-            Change::Several(all) => {
-                return f.write_str(&all.iter().map(ToString::to_string).collect::<Vec<_>>().join(AND));
-            }
-            Change::FixedSplit => return f.write_str("split=fixed"),
-            Change::Early(early) => return write!(f, "early={}", duration::print(*early)),
-            _ => {}
-        }
-        let separator = if matches!(self, Change::Quota(..) | Change::Borrow(..)) { ':' } else { '=' };
-        let spec = self.spec();
-        spec.given().try_for_each(|setting| {
-            write!(f, "{setting}{separator}{}", spec.get(setting).unwrap_or_default())
-        })
+        f.write_str(&self.text('='))
     }
 }
 
@@ -187,8 +199,16 @@ impl Question {
     pub fn for_link(&self) -> String {
         match self {
             Question::Change(Change::MoreNodes(more @ 1..)) => format!("more-nodes:{more}"),
-            Question::Change(Change::Quota(..) | Change::Borrow(..)) => self.to_string().replace('=', ":"),
-            _ => self.to_string().replacen('=', ":", 1),
+            _ => self.text(':'),
+        }
+    }
+
+    fn text(&self, equals: char) -> String {
+        match self {
+            Question::Change(change) => change.text(equals),
+            Question::FewestNodes(wait) => format!("p95-wait{equals}{}", duration::print(*wait)),
+            Question::LatestScaleUp => format!("early{equals}best"),
+            Question::BestCheckpoint => format!("checkpoint{equals}best"),
         }
     }
 }
@@ -241,11 +261,6 @@ impl FromStr for Question {
 
 impl fmt::Display for Question {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Question::Change(change) => change.fmt(f),
-            Question::FewestNodes(wait) => write!(f, "p95-wait={}", duration::print(*wait)),
-            Question::LatestScaleUp => f.write_str("early=best"),
-            Question::BestCheckpoint => f.write_str("checkpoint=best"),
-        }
+        f.write_str(&self.text('='))
     }
 }

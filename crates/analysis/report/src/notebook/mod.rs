@@ -24,10 +24,8 @@ pub fn html(brief: &Brief, plots: &Plots<'_>) -> String {
     // The colors of a schedule stand for jobs, so they must not also stand for the columns.
     let headings =
         if name == "gantt" && brief.headings != Headings::None { Headings::Columns } else { brief.headings };
-    let lead = brief.above.first().map_or("", String::as_str);
-    let (answer, rest) = lead.split_at(first_sentence(lead));
-    let rest = [rest.to_owned()].into_iter().chain(brief.above.iter().skip(1).cloned());
-    let rest = rest.collect::<Vec<_>>().join(" ");
+    let (answer, rest) =
+        brief.above.split_first().map_or_else(Default::default, |(answer, rest)| (&**answer, rest.join(" ")));
     // MathJax would take the text between two prices for a formula.
     format!(
         "<div class=\"tex2jax_ignore mathjax_ignore\" style=\"max-width:1120px;padding:6px 0;font-size:14px;line-height:1.5\">\
@@ -35,7 +33,7 @@ pub fn html(brief: &Brief, plots: &Plots<'_>) -> String {
          <div style=\"display:flex;flex-wrap:wrap;align-items:flex-start;gap:14px 36px;margin:14px 0 10px\">{}{chart}</div>\
          <div style=\"max-width:66em;font-size:12.5px;opacity:.8\"><div>{}</div>{}</div></div>",
         escaped(answer),
-        escaped(rest.trim()),
+        escaped(&rest),
         table(&brief.rows, headings),
         escaped(&brief.below.join(" ")),
         notes(&brief.cautions),
@@ -48,12 +46,6 @@ pub fn figure(title: &str, canvas: Canvas) -> String {
     format!(
         "<div class=\"tex2jax_ignore mathjax_ignore\" style=\"flex:1 1 540px;min-width:0;font-size:0\">{svg}</div>"
     )
-}
-
-/// The length of the first sentence.
-fn first_sentence(text: &str) -> usize {
-    let mut ends = text.match_indices(". ").map(|(at, _)| at + 1);
-    ends.find(|end| text[end + 1..].starts_with(char::is_uppercase)).unwrap_or(text.len())
 }
 
 fn notes(notes: &[String]) -> String {

@@ -235,9 +235,10 @@ impl LabView {
 
     /// Within a step, the text often ends with the same instruction after every move.
     fn without_repeated_ending(&self, before: Option<&LabView>) -> &str {
-        let Some(before) = before.filter(|before| before.step == self.step) else { return &self.text };
-        let repeated = self.text.rsplit_once(". ").filter(|(_, last)| before.text.ends_with(last));
-        repeated.map_or(&self.text, |(news, _)| &self.text[..=news.len()])
+        let (title, body) = self.caption();
+        let is_repeated =
+            before.is_some_and(|before| before.step == self.step && before.text.ends_with(body));
+        if is_repeated { title } else { &self.text }
     }
 }
 

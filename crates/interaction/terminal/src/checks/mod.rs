@@ -79,7 +79,7 @@ pub fn run(check: Check, world: &World) -> Outcome {
                 Outcome::Passes
             }
         }
-        _ if reply.has_failed => Outcome::Fails,
+        _ if reply.status != crate::Status::Success => Outcome::Fails,
         _ if reply.hangs => Outcome::Hangs,
         Check::Sinfo if reply.lists_silent_nodes => Outcome::SilentNodes,
         Check::Reaper => {
@@ -129,7 +129,7 @@ fn test_job(world: &World) -> Outcome {
             return if is_late { Outcome::Late } else { Outcome::Passes };
         }
     }
-    if answer(world, LAUNCH).has_failed { Outcome::Fails } else { Outcome::Pending }
+    if answer(world, LAUNCH).status != crate::Status::Success { Outcome::Fails } else { Outcome::Pending }
 }
 
 /// What the terminal adds to the output of a check's command.

@@ -46,14 +46,14 @@ const USAGE: &str = "kubectl: this terminal supports the following commands:
 ";
 
 pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
-    let usage = || Complaint(USAGE.to_owned());
+    let usage = || Complaint::new(USAGE.to_owned());
     if !options.admits("-o", "wide") {
-        return Err(Complaint(format!(
+        return Err(Complaint::new(format!(
             "error: -o wide is the only output format here; try kubectl describe\n{USAGE}"
         )));
     }
     let (verb, rest) = options.operands.split_first().ok_or_else(usage)?;
-    context.controller("").map_err(|_| Complaint(REFUSED.to_owned()))?;
+    context.controller("").map_err(|_| Complaint::new(REFUSED.to_owned()))?;
     let (world, scope) = (context.world, Scope::of(options));
     let node = |name: &str| {
         let mut nodes = world.fleet().nodes().iter().zip(world.cluster_state().nodes());
@@ -120,7 +120,7 @@ fn kind_and_names<'a>(words: &[&'a str]) -> Option<(&'a str, Vec<&'a str>)> {
 }
 
 fn missing(kind: &str, name: &str) -> Complaint {
-    Complaint(format!("Error from server (NotFound): {kind} \"{name}\" not found\n"))
+    Complaint::new(format!("Error from server (NotFound): {kind} \"{name}\" not found\n"))
 }
 
 /// Rows as kubectl prints them: each column as wide as its longest word, and three spaces. Cells beyond the `heads` are left out.

@@ -123,7 +123,7 @@ pub(super) fn not_installed(word: &str) -> Option<Complaint> {
     let projects: Vec<&str> =
         [Kind::Kueue, Kind::Volcano, Kind::Kai].into_iter().filter(has_it).map(Kind::project).collect();
     (!projects.is_empty()).then(|| {
-        Complaint(format!(
+        Complaint::new(format!(
             "error: the server doesn't have a resource type \"{word}\"\n(It exists when the scheduler is {}.)\n",
             projects.join(" or ")
         ))

@@ -30,13 +30,13 @@ pub(super) fn mysql(context: &Context<'_>, host: Host<'_>, options: &Options<'_>
 
 fn ask(context: &Context<'_>, host: Host<'_>, tool: &str, words: &[&str]) -> Printed {
     if !matches!(host, Host::Database) {
-        return refuse!("bash: {tool}: command not found\nThe database runs on the host dbd.");
+        return crate::misuse!("bash: {tool}: command not found\nThe database runs on the host dbd.");
     }
     match *words {
         ["ping" | "processlist"] if is_stopped(context) => context.hang(),
         ["ping"] => Ok("mysqld is alive\n".to_owned()),
         ["processlist"] => Ok(sessions(context)),
-        _ => refuse!("usage: mysqladmin ping|processlist"),
+        _ => crate::misuse!("usage: mysqladmin ping|processlist"),
     }
 }
 

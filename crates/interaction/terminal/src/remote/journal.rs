@@ -31,7 +31,7 @@ struct Journal<'a> {
 pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     if let Some(level) = options.value("-p").filter(|level| !matches!(*level, "err" | "3" | "warning" | "4"))
     {
-        return refuse!(
+        return crate::misuse!(
             "journalctl: priority {level} is not supported in this terminal. Use err or warning."
         );
     }
@@ -41,7 +41,7 @@ pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Option
         (start, rest) => (start.map(str::to_owned), rest),
     };
     if !matches!(rest, [] | ["0"]) {
-        return refuse!(
+        return crate::misuse!(
             "journalctl: {} is not supported in this terminal\nSupported options: {OPTIONS}",
             rest[0]
         );

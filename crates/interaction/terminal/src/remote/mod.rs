@@ -126,14 +126,14 @@ impl<'a> Host<'a> {
         if let Host::Node(node) = self {
             Ok(node)
         } else {
-            refuse!("bash: {command}: command not found\nIt is only installed on compute nodes.")
+            crate::misuse!("bash: {command}: command not found\nIt is only installed on compute nodes.")
         }
     }
 }
 
 pub(super) fn ssh(context: &Context<'_>, words: &[&str]) -> Printed {
     let [name, command @ ..] = words else {
-        return refuse!("usage: ssh HOST COMMAND\nRun \"help ssh\" to list the supported commands.");
+        return crate::misuse!("usage: ssh HOST COMMAND\nRun \"help ssh\" to list the supported commands.");
     };
     let name = name.strip_prefix("root@").unwrap_or(name);
     let Some(host) = Host::named(context, name) else {
@@ -187,12 +187,12 @@ fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
                         known()
                     ),
                 });
-                return refuse!("bash: {name}: command not found\n{hint}");
+                return crate::misuse!("bash: {name}: command not found\n{hint}");
             }
         });
     }
     printed.ok_or_else(|| {
-        Complaint(format!(
+        Complaint::new(format!(
             "Interactive sessions are not supported. Run \"ssh {} COMMAND\" with one of these commands: {}.",
             host.name(),
             known()
@@ -207,10 +207,12 @@ pub(super) fn pdsh(context: &Context<'_>, words: &[&str]) -> Printed {
             (fleet.nodes().iter().map(|node| node.id).collect(), command)
         }
         ["-w", list, command @ ..] if !command.is_empty() => (
-            context.nodes(list).map_err(|name| Complaint(format!("pdsh@login: {name}: no such node")))?,
+            context
+                .nodes(list)
+                .map_err(|name| Complaint::new(format!("pdsh@login: {name}: no such node")))?,
             command,
         ),
-        _ => return refuse!("usage: pdsh -w NODES COMMAND, or pdsh -a COMMAND"),
+        _ => return crate::misuse!("usage: pdsh -w NODES COMMAND, or pdsh -a COMMAND"),
     };
     let (mut out, hung_before) = (String::new(), std::mem::take(&mut context.aside.borrow_mut().hangs));
     for node in nodes.into_iter().filter_map(|node| fleet.node(node)) {
@@ -222,7 +224,7 @@ pub(super) fn pdsh(context: &Context<'_>, words: &[&str]) -> Printed {
             {
                 return Err(complaint);
             }
-            Err(Complaint(text)) => {
+            Err(Complaint(text, _)) => {
                 context.warn(&format!("{}: {text}", node.name));
                 continue;
             }
@@ -239,7 +241,7 @@ pub(super) fn pdsh(context: &Context<'_>, words: &[&str]) -> Printed {
 }
 
 pub(super) fn ping(context: &Context<'_>, options: &Options<'_>) -> Printed {
-    let [name] = *options.operands else { return refuse!("usage: ping [-c COUNT] HOST") };
+    let [name] = *options.operands else { return crate::misuse!("usage: ping [-c COUNT] HOST") };
     let answers = match Host::named(context, name) {
         Some(host) => host.is_reachable(context),
         // These are the file servers that df lists. They answer pings even when stalled.

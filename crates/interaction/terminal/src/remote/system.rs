@@ -110,7 +110,7 @@ fn is_dead(context: &Context<'_>, unit: &str) -> bool {
 /// Shows a service's status. As in systemd, a frozen process still counts as running.
 pub(super) fn systemctl(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     let [verb @ ("status" | "is-active"), unit] = *options.operands else {
-        return refuse!("usage: systemctl status|is-active {}", host.daemon());
+        return crate::misuse!("usage: systemctl status|is-active {}", host.daemon());
     };
     let unit = unit.trim_end_matches(".service");
     if unit != host.daemon() && !matches!((host, unit), (Host::Database, "mariadb" | "mysql" | "mysqld")) {

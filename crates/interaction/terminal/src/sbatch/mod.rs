@@ -49,7 +49,9 @@ pub(super) fn sbatch(context: &Context<'_>, words: &[&str]) -> Printed {
         let user = context.user.borrow().clone().filter(|user| context.has_user(user));
         job.user = user.unwrap_or_else(|| VISITOR.into());
         terms::check(context, &job)?;
-        world.check_submit(&job).map_err(|why| Complaint(format!("{FAILED}: {NO_SUCH_NODES}\n({why})")))?;
+        world
+            .check_submit(&job)
+            .map_err(|why| Complaint::new(format!("{FAILED}: {NO_SUCH_NODES}\n({why})")))?;
         context.user.replace(Some(job.user.clone()));
         Command::SubmitJob(Box::new(job))
     };
@@ -92,9 +94,9 @@ fn read_program(
         set_profile(context, job, options.value("--profile"))?;
         return Ok(false);
     };
-    let arguments = Options::parse(name, SCRIPT_OPTIONS, arguments).map_err(|Complaint(text)| {
+    let arguments = Options::parse(name, SCRIPT_OPTIONS, arguments).map_err(|Complaint(text, _)| {
         let problem = text.lines().next().unwrap_or_default();
-        Complaint(format!(
+        Complaint::new(format!(
             "{problem}\nOptions for sbatch go before the script's name. The script accepts {SCRIPT_OPTIONS}."
         ))
     })?;
@@ -121,7 +123,7 @@ fn read_program(
 fn set_profile(context: &Context<'_>, job: &mut ListedJob, name: Option<&str>) -> Result<(), Complaint> {
     let Some(name) = name else { return Ok(()) };
     let profile: Profile =
-        name.parse().map_err(|why| Complaint(format!("sbatch: error: Invalid --profile: {why}")))?;
+        name.parse().map_err(|why| Complaint::new(format!("sbatch: error: Invalid --profile: {why}")))?;
     if context.world.fabric().is_some() {
         job.profile = Some(profile.to_string().into());
     } else {

@@ -94,7 +94,7 @@ fn gpus(
     options: &Options<'_>,
     job: &mut ListedJob,
 ) -> Result<Option<(Per, u32)>, Complaint> {
-    let invalid = |why: &str| Complaint(format!("sbatch: error: {INVALID_GRES}\n({why})"));
+    let invalid = |why: &str| Complaint::new(format!("sbatch: error: {INVALID_GRES}\n({why})"));
     let fleet = context.world.fleet();
     let mut requests = Vec::new();
     for item in options.list("--gres").unwrap_or_default() {

@@ -40,7 +40,7 @@ pub(super) fn read(
     }
     if let Some(text) = options.value("-d") {
         job.after = dependencies(text).ok_or_else(|| {
-            Complaint(format!("{FAILED}: Job dependency problem\n(Use after, afterany, afterok or afternotok, as in afterok:7.)"))
+            Complaint::new(format!("{FAILED}: Job dependency problem\n(Use after, afterany, afterok or afternotok, as in afterok:7.)"))
         })?;
     }
     if let Some(text) = options.value("--switches") {

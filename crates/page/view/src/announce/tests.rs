@@ -23,15 +23,13 @@ fn answers_come_first_and_a_newer_sentence_replaces_its_topic() {
 #[test]
 fn an_explanation_is_spoken_once_in_a_run() {
     let mut announcer = Announcer::default();
-    let mut hear = |text, now: u32| {
-        announcer.offer(Topic::Caption, text, now.into());
+    let mut hear = |title, body, now: u32| {
+        announcer.offer(Topic::Caption, title, now.into());
+        announcer.revise_caption(Some((title, body)));
         listen(&mut announcer, now..now + 10)
     };
-    assert_eq!(hear("n1 is down. Its lease ends in 5 min.", 0), ["n1 is down. Its lease ends in 5 min."]);
-    assert_eq!(
-        hear("n2 is down. Its lease ends in 4 min. Job 7 is stuck.", 100),
-        ["n2 is down. Job 7 is stuck."]
-    );
+    assert_eq!(hear("n1 is down.", "Its lease ends in 5 min.", 0), ["n1 is down. Its lease ends in 5 min."]);
+    assert_eq!(hear("n2 is down.", "Its lease ends in 4 min.", 100), ["n2 is down."]);
 }
 
 #[test]

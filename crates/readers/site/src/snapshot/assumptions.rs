@@ -127,7 +127,7 @@ impl Assumptions {
 
     /// A request or setting that the simulation doesn't follow. `what` continues "The simulation doesn't model".
     pub(super) fn unmodeled(&mut self, affects: Affects<'_>, what: &str) {
-        self.gap(GapKind::Unmodeled, affects, &format!("{}{what}", super::Gap::UNMODELED_LEAD), "");
+        self.gap(GapKind::Unmodeled, affects, what, "");
     }
 
     fn add(&mut self, sentence: Sentence, example: &str, of_jobs: bool) {

@@ -16,6 +16,8 @@ pub struct Gap {
     pub kind: GapKind,
     /// The problem, as a full sentence.
     pub sentence: String,
+    /// For [`GapKind::Unmodeled`], what isn't modeled.
+    pub unmodeled: Option<String>,
     /// The command whose output would close the gap, if there is one.
     pub command: Option<String>,
     /// The pending jobs that it affects, sorted.
@@ -23,8 +25,10 @@ pub struct Gap {
 }
 
 impl Gap {
-    /// The words that introduce an unmodeled request or setting, so that several can share one sentence.
-    pub const UNMODELED_LEAD: &str = "The simulation doesn't model ";
+    /// One sentence about any number of things that aren't modeled.
+    pub fn unmodeled_sentence(things: &[&str]) -> String {
+        format!("The simulation doesn't model {}.", things.join(" or "))
+    }
 }
 
 /// What sort of problem a [`Gap`] is.
@@ -63,7 +67,7 @@ struct Subjects {
     nodes: BTreeSet<String>,
 }
 
-/// The gaps found so far, by kind, sentence and command.
+/// The gaps found so far, by kind, words and command. The words are a sentence, or the thing that isn't modeled.
 #[derive(Debug, Default)]
 pub(super) struct Gaps(BTreeMap<(GapKind, String, &'static str), Subjects>);
 
@@ -71,8 +75,11 @@ impl Gaps {
     pub(super) fn add(&mut self, kind: GapKind, affects: Affects<'_>, sentence: &str, command: &'static str) {
         let mut key = (kind, sentence.to_owned(), command);
         if self.0.len() >= GAPS_MAX && !self.0.contains_key(&key) {
-            key =
-                (kind, "The files contain more requests or settings that can't be simulated".to_owned(), "");
+            let rest = match kind {
+                GapKind::Unmodeled => "some other requests or settings in the files",
+                _ => "The files contain more requests or settings that can't be simulated",
+            };
+            key = (kind, rest.to_owned(), "");
         }
         let subjects = self.0.entry(key).or_default();
         match affects {
@@ -115,9 +122,16 @@ impl Gaps {
             let jobs = in_partitions.chain(in_rows).flatten().copied().filter(|job| !running.contains(job));
             let jobs: Vec<JobId> = jobs.collect_tree::<BTreeSet<_>>().into_iter().collect();
             if !jobs.is_empty() {
+                let words = format!("{sentence}{}", listed(&subjects.nodes));
+                let is_unmodeled = *kind == GapKind::Unmodeled;
                 gaps.push(Gap {
                     kind: *kind,
-                    sentence: format!("{sentence}{}.", listed(&subjects.nodes)),
+                    sentence: if is_unmodeled {
+                        Gap::unmodeled_sentence(&[&words])
+                    } else {
+                        format!("{words}.")
+                    },
+                    unmodeled: is_unmodeled.then_some(words),
                     command: (!command.is_empty()).then(|| (*command).to_owned()),
                     jobs,
                 });

@@ -187,14 +187,21 @@ impl FromStr for Recipe {
     }
 }
 
+impl Recipe {
+    /// Its spelling, with something else in place of its seed.
+    pub fn text_with_seed(&self, seed: &dyn fmt::Display) -> String {
+        let pace = match self.pace {
+            Pace::Usual => String::new(),
+            Pace::Gap(gap) => format!(":{}", gap.as_secs_f64()),
+            Pace::Load(percent) => format!(":{percent}%"),
+        };
+        format!("{}:{}:{seed}{pace}", self.generator, self.jobs)
+    }
+}
+
 impl fmt::Display for Recipe {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}:{}", self.generator, self.jobs, self.seed)?;
-        match self.pace {
-            Pace::Usual => Ok(()),
-            Pace::Gap(gap) => write!(f, ":{}", gap.as_secs_f64()),
-            Pace::Load(percent) => write!(f, ":{percent}%"),
-        }
+        f.write_str(&self.text_with_seed(&self.seed))
     }
 }
 

@@ -41,6 +41,8 @@ pub(crate) struct JsonFile {
 #[derive(Serialize)]
 struct Head<'a> {
     format: &'a str,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    from_zero: bool,
     name: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     unix_start_s: Option<u64>,
@@ -97,10 +99,25 @@ pub(super) fn is_written(head: &str) -> bool {
     head.starts_with(&format!("{{\"format\":\"{FORMAT}\","))
 }
 
-pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<WriteReport> {
+/// The jobs as JSON. With `from_zero`, a reader keeps their submit times instead of moving the first one to time 0.
+///
+/// # Errors
+/// When a job can't be serialized.
+pub fn jobs_json(workload: &Workload, from_zero: bool) -> io::Result<String> {
+    let mut bytes = Vec::new();
+    write(workload, from_zero, &mut bytes)?;
+    String::from_utf8(bytes).map_err(io::Error::other)
+}
+
+pub(super) fn write(
+    workload: &Workload,
+    from_zero: bool,
+    out: &mut dyn io::Write,
+) -> io::Result<WriteReport> {
     let declared = declared_nodes(workload);
     let head = Head {
         format: FORMAT,
+        from_zero,
         name: &workload.name,
         unix_start_s: workload.unix_start,
         processors: workload.declared_procs,

@@ -20,6 +20,7 @@ use crate::swf;
 use crate::workload::{Recorded, Workload};
 
 pub use formula::{csv_row, text_cell};
+pub use json::jobs_json;
 pub use report::{Lost, WriteReport};
 
 pub(crate) use json::{FORMAT as JSON_FORMAT, JsonFile, JsonJob};
@@ -80,7 +81,7 @@ pub fn write(workload: &Workload, format: WriteFormat, out: &mut dyn io::Write) 
     let mut report = match format {
         WriteFormat::Swf => swf::write::write(workload, out)?,
         WriteFormat::Csv => table::write(workload, out)?,
-        WriteFormat::Json => json::write(workload, out)?,
+        WriteFormat::Json => json::write(workload, false, out)?,
     };
     out.flush()?;
     report.machine = machine::lost(workload, format);
