@@ -209,5 +209,5 @@ fn path(points: &[Point], command: char) -> String {
 /// Escapes text for XML. Names come from files, so they may contain markup, or characters that XML forbids.
 fn escaped(text: &str) -> String {
     let is_forbidden = |letter: char| letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}');
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(is_forbidden, " ")
+    html_escape::encode_text(text).replace(is_forbidden, " ")
 }

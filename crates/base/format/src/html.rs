@@ -2,17 +2,7 @@
 
 /// Escapes text for an element or a double-quoted attribute.
 pub fn escaped(text: &str) -> String {
-    let mut page = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => page.push_str("&amp;"),
-            '<' => page.push_str("&lt;"),
-            '>' => page.push_str("&gt;"),
-            '"' => page.push_str("&quot;"),
-            other => page.push(other),
-        }
-    }
-    page
+    html_escape::encode_double_quoted_attribute(text).into_owned()
 }
 
 /// An element named `tag` for each of the texts, which are escaped.

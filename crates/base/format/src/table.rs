@@ -1,11 +1,13 @@
 //! Plain text tables. [`Columns`] lays out every row, and the functions cover the usual cases.
 
+use unicode_width::UnicodeWidthStr as _;
+
 use crate::wrap;
 
 /// The widths and alignment of a table's columns, which are two spaces apart.
 #[derive(Clone, Debug)]
 pub struct Columns {
-    /// The column widths, in characters. A wider cell is never cut, and pushes the rest of its row to the right.
+    /// The column widths, in a terminal's cells. A wider cell is never cut, and pushes the rest of its row to the right.
     pub widths: Vec<usize>,
     /// How many columns, from the first, are aligned on the left. The others are aligned on the right.
     pub left_aligned: usize,
@@ -24,7 +26,7 @@ impl Columns {
             let cell = cell.as_ref();
             let width = self.widths.get(column).copied().unwrap_or(0);
             // `format!` panics on a width above 65,535, and cells can come from a user's file.
-            let padding = " ".repeat(width.saturating_sub(cell.chars().count()));
+            let padding = " ".repeat(width.saturating_sub(cell.width()));
             if column < self.left_aligned {
                 format!("{cell}{padding}  ")
             } else {
@@ -40,9 +42,9 @@ impl Columns {
     }
 }
 
-/// The number of characters in a column's longest cell.
+/// The width of a column's widest cell.
 pub fn column_width(rows: &[Vec<String>], column: usize) -> usize {
-    rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.chars().count()).max().unwrap_or(0)
+    rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.width()).max().unwrap_or(0)
 }
 
 /// A table of numbers, with the first column aligned on the left and the others on the right.
@@ -59,7 +61,7 @@ pub fn left_aligned(headings: &[&str], mut rows: Vec<Vec<String>>, widest: usize
 
 /// Names and values in two columns. Long values wrap so that lines fit in `width`.
 pub fn name_value_table(rows: &[(&str, String)], width: usize) -> String {
-    let names = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
+    let names = rows.iter().map(|(name, _)| name.width()).max().unwrap_or(0);
     let columns = Columns { widths: vec![names], left_aligned: 1 };
     let mut lines = Vec::new();
     for (name, value) in rows {
@@ -81,6 +83,11 @@ mod tests {
     #[test]
     fn columns_line_up_by_characters_even_in_ragged_rows() {
         assert_eq!(aligned(&rows(&["a|100", "née|\u{2212}1|x", "b|"])), "a    100\nnée   \u{2212}1  x\nb");
+    }
+
+    #[test]
+    fn a_wide_character_takes_two_cells() {
+        assert_eq!(aligned(&rows(&["田中|1", "li|2"])), "田中  1\nli    2");
     }
 
     #[test]

@@ -122,5 +122,5 @@ fn attempt_html(attempt: &Transcript, version: u64) -> String {
 
 /// Escapes text for the content of an HTML element. Control characters wouldn't survive a change of line endings.
 fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(char::is_control, " ")
+    html_escape::encode_text(text).replace(char::is_control, " ")
 }

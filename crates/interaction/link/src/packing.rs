@@ -1,11 +1,9 @@
 //! Splits a URL fragment into keys, repairs damage from email and chat apps, and handles compression.
 
-use std::io::Write as _;
-
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use flate2::write::ZlibEncoder;
-use flate2::{Compression, Decompress, FlushDecompress, Status};
+use miniz_oxide::deflate::compress_to_vec_zlib;
+use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 
 use super::LinkError;
 use super::limits::{MOST_CHARS, MOST_INFLATED, TOO_LARGE, TOO_LONG};
@@ -49,10 +47,8 @@ pub(super) fn repaired_pairs(text: &str) -> Result<Pairs, LinkError> {
 
 /// Compresses text with zlib, and encodes it as URL-safe Base64.
 pub fn deflate(text: &str) -> String {
-    let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
-    // Writing to memory does not fail.
-    let bytes = encoder.write_all(text.as_bytes()).and_then(|()| encoder.finish());
-    URL_SAFE_NO_PAD.encode(bytes.unwrap_or_default())
+    // Through flate2, the bytes would depend on the backend that other crates select.
+    URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(text.as_bytes(), 9))
 }
 
 pub(super) fn inflate(packed: &str) -> Result<String, LinkError> {
@@ -65,10 +61,9 @@ pub(super) fn inflate(packed: &str) -> Result<String, LinkError> {
 /// When the data is damaged, or the text has more than `most` bytes.
 pub fn inflate_up_to(packed: &str, most: usize) -> Result<String, LinkError> {
     let bytes = URL_SAFE_NO_PAD.decode(packed.trim_end_matches('=')).map_err(|_| LinkError::Damaged)?;
-    let mut text = Vec::with_capacity(most + 1);
-    match Decompress::new(true).decompress_vec(&bytes, &mut text, FlushDecompress::None) {
-        _ if text.len() > most => Err(TOO_LARGE),
-        Ok(Status::StreamEnd) => String::from_utf8(text).map_err(|_| LinkError::Damaged),
+    match decompress_to_vec_zlib_with_limit(&bytes, most) {
+        Ok(text) => String::from_utf8(text).map_err(|_| LinkError::Damaged),
+        Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(TOO_LARGE),
         _ => Err(LinkError::Damaged),
     }
 }

@@ -1,68 +1,24 @@
 //! Parses timestamps as sacct prints them, or as other programs rewrite them.
 
-use switchyard_model::{SimDuration, SimTime, calendar};
+use jiff::civil::{DateTime, date};
+use jiff::fmt::temporal::Pieces;
+use switchyard_model::SimTime;
+
+const EPOCH: DateTime = date(1970, 1, 1).at(0, 0, 0, 0);
 
 /// The time since 1970-01-01T00:00:00. Stamps are `YYYY-MM-DDTHH:MM:SS`; with `SLURM_TIME_FORMAT`, or after another program, there
 /// may be a blank in place of the `T`, a fraction, a zone, or the seconds themselves (`%s`).
 pub fn stamp(text: &str) -> Option<SimTime> {
-    plain(text).or_else(|| written_otherwise(text))
-}
-
-fn written_otherwise(text: &str) -> Option<SimTime> {
     if (9..=11).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit()) {
         return text.parse().ok().map(SimTime::from_secs);
     }
-    let (day, time) = text.split_once([' ', 'T'])?;
-    let (time, ahead) = without_zone(time)?;
-    let (whole, fraction) = time.split_once('.').unwrap_or((time, "0"));
-    if fraction.is_empty() || !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
-        return None;
-    }
-    let part = SimDuration::from_secs_f64(format!("0.{fraction}").parse().ok()?)?;
-    let at = (plain(&format!("{day}T{whole}"))? + part).as_micros();
-    Some(SimTime::from_micros(u64::try_from(i64::try_from(at).ok()?.checked_sub(ahead)?).ok()?))
-}
-
-/// A time of day without its zone (`Z`, `+01:00`, `-0500`), and how far that is ahead, in microseconds.
-fn without_zone(time: &str) -> Option<(&str, i64)> {
-    if let Some(time) = time.strip_suffix('Z') {
-        return Some((time, 0));
-    }
-    let Some(at) = time.find(['+', '-']) else { return Some((time, 0)) };
-    let (time, zone) = time.split_at(at);
-    let (sign, digits) = (if zone.starts_with('-') { -1 } else { 1 }, zone.get(1..)?.replace(':', ""));
-    let number: i64 = digits.parse().ok().filter(|_| digits.len() == 4 && !digits.starts_with(['+', '-']))?;
-    Some((time, sign * (number / 100 * 3600 + number % 100 * 60) * 1_000_000))
-}
-
-fn plain(text: &str) -> Option<SimTime> {
-    let [year, month, day, hour, minute, second] = six_numbers(text)?;
-    let days = calendar::checked_days_to(year as i64, month as i64, day as i64)? as u64;
-    (hour < 24 && minute < 60 && second <= 60)
-        .then(|| SimTime::from_secs(days * 86_400 + hour * 3_600 + minute * 60 + second))
-}
-
-/// The six numbers of a timestamp. This is a plain loop for speed, since each row has several.
-fn six_numbers(text: &str) -> Option<[u64; 6]> {
-    const BEHIND: [u8; 5] = [b'-', b'-', b'T', b':', b':'];
-    let mut numbers = [0u64; 6];
-    let (mut place, mut digits) = (0, 0);
-    for byte in text.bytes() {
-        if byte.is_ascii_digit() {
-            let number = numbers.get_mut(place)?;
-            *number = *number * 10 + u64::from(byte - b'0');
-            digits += 1;
-            if digits > 9 {
-                return None;
-            }
-        } else if digits > 0 && (BEHIND.get(place) == Some(&byte) || place == 2 && byte == b' ') {
-            place += 1;
-            digits = 0;
-        } else {
-            return None;
-        }
-    }
-    (place == BEHIND.len() && digits > 0).then_some(numbers)
+    // The table reader handles a time without seconds, because that needs a note.
+    text.as_bytes().get(16).filter(|byte| **byte == b':')?;
+    let pieces = Pieces::parse(text).ok()?;
+    let ahead = pieces.to_numeric_offset().map(|offset| offset.duration_since(jiff::tz::Offset::UTC));
+    let since = pieces.date().to_datetime(pieces.time()?).duration_since(EPOCH) - ahead.unwrap_or_default();
+    let micros = since.as_secs() * 1_000_000 + i64::from((since.subsec_nanos() + 500) / 1000);
+    u64::try_from(micros).ok().map(SimTime::from_micros)
 }
 
 #[cfg(test)]

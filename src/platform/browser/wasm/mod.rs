@@ -177,8 +177,7 @@ impl Platform for Shell {
     }
 
     fn random(&self) -> u64 {
-        // A seed only has to differ from the last one, so the clock will do if the browser refuses.
-        getrandom::u64().unwrap_or_else(|_| js_sys::Date::now() as u64)
+        getrandom::u64().unwrap_or_default()
     }
 
     fn first_link(&self) -> String {

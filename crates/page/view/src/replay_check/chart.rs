@@ -277,8 +277,10 @@ fn x_ticks(check: &Check, end: f64, length: f64) -> Vec<(f64, f64, String)> {
         return (0..((end / length) as u32).min(2_000)).map(tick).collect();
     };
     let (year, month, _) = calendar::date_of(first_day);
-    let day =
-        |months: i64| calendar::days_to(year + (month - 1 + months) / 12, (month - 1 + months) % 12 + 1, 1);
+    let day = |months: i64| {
+        calendar::days_to(year + (month - 1 + months) / 12, (month - 1 + months) % 12 + 1, 1)
+            .unwrap_or(i64::from(i32::MAX))
+    };
     let secs = |months: i64| day(months) as f64 * DAY_SECS - start as f64;
     let tick = |months: i64| {
         let (name, year) = (calendar::month_name_of(day(months)), calendar::date_of(day(months)).0);

@@ -2,7 +2,6 @@
 
 use switchyard_actions::words::capitalised;
 use switchyard_scheduler::CustomError;
-use switchyard_scheduler::custom::edit_distance;
 
 type Names = &'static [(&'static str, &'static str)];
 
@@ -111,5 +110,5 @@ fn misspelling(error: &CustomError, script: &str) -> Option<Explained> {
 
 /// The Levenshtein distance, except that an abbreviation such as `limit` is close to `limit_minutes`.
 fn difference(word: &str, name: &str) -> usize {
-    if name.starts_with(word) { 1 } else { edit_distance(word, name) }
+    if name.starts_with(word) { 1 } else { strsim::levenshtein(word, name) }
 }

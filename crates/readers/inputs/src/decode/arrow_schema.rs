@@ -1,8 +1,8 @@
 //! Finds the duration columns in the Arrow schema that pandas and Polars store in a Parquet file.
 //!
 //! Parquet has no duration type, so such a column is a plain integer, and only this schema has its unit. It is a
-//! [FlatBuffer](https://github.com/apache/arrow/blob/main/format/Schema.fbs). The Arrow crates would read it too, but
-//! they take minutes to compile.
+//! [FlatBuffer](https://github.com/apache/arrow/blob/main/format/Schema.fbs). `arrow-ipc` would read it too, but
+//! it adds about 150 CPU-seconds to the first build.
 
 use std::collections::BTreeMap;
 

@@ -26,9 +26,9 @@ mod grid;
 mod parquet_file;
 mod records;
 mod workbook;
-mod xml;
 
 use std::io::{Cursor, Read};
+use std::panic::{self, AssertUnwindSafe};
 
 use switchyard_text::{Source, peek, unpack};
 
@@ -70,4 +70,13 @@ pub(crate) fn open(name: &str, input: Box<dyn Read>, session: &Session) -> Resul
     let (csv, note) = converted.map_err(|problem| Error::Invalid { file: name.to_owned(), problem })?;
     session.say(format!("{name}: {note}"));
     Ok(Source::of_text(name, csv)?)
+}
+
+/// The libraries panic on some damaged files, which gives `None`.
+fn without_panics<T>(convert: impl FnOnce() -> T) -> Option<T> {
+    let hook = panic::take_hook();
+    panic::set_hook(Box::new(|_| {}));
+    let converted = panic::catch_unwind(AssertUnwindSafe(convert));
+    panic::set_hook(hook);
+    converted.ok()
 }

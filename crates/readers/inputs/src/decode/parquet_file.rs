@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
-use std::panic::{self, AssertUnwindSafe};
 
 use bytes::Bytes;
 use parquet::basic::{ConvertedType, LogicalType, TimeUnit};
@@ -29,12 +28,8 @@ fn damaged(problem: impl Display) -> Problem {
 
 /// The table, and a note for the user.
 pub(super) fn to_csv(bytes: Vec<u8>) -> Result<(String, String), Problem> {
-    // The parquet crate panics on some damaged pages.
-    let hook = panic::take_hook();
-    panic::set_hook(Box::new(|_| {}));
-    let csv = panic::catch_unwind(AssertUnwindSafe(|| convert(bytes)));
-    panic::set_hook(hook);
-    let csv = csv.unwrap_or_else(|_| Err(damaged("it can't be decoded")))?;
+    let csv =
+        super::without_panics(|| convert(bytes)).unwrap_or_else(|| Err(damaged("it can't be decoded")))?;
     Ok((csv, "Reading Parquet as a table whose first row is line 2.".to_owned()))
 }
 

@@ -1,13 +1,16 @@
 //! Converts the sheet with the jobs in an Excel workbook (xlsx) to CSV.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
+use std::io::{self, Cursor, Read};
 
+use calamine::{DataRef, DataType, Reader, SheetType, SheetVisible, Xlsx};
 use switchyard_workload::{FileKind, Format, Keep, ReadOptions, classify, read_text};
+use zip::ZipArchive;
 
 use super::Problem;
 use super::cell::{self, NANOS_PER_DAY};
 use super::grid::{Budget, Grid};
-use super::xml::{Package, Step, attribute, damaged};
 
 const WORKBOOK: &str = "xl/workbook.xml";
 /// The serial number of 1970-01-01 in workbooks that count from 1900, and from 1904.
@@ -16,7 +19,13 @@ const SERIALS_OF_1970: [i128; 2] = [25_569, 24_107];
 const FIRST_DATE: f64 = 10_000.0;
 /// The longest duration that is accepted, in days. Slurm writes an unlimited time as one year.
 const TIMEDELTA_DAYS_MAX: f64 = 366.0;
-const ROWS_MAX: usize = 1 << 20;
+const ROWS_MAX: u32 = 1 << 20;
+/// The built-in number format `0`, which pandas gives to its durations in days.
+const WHOLE_FORMAT: u32 = 1;
+
+fn damaged(problem: impl Display) -> Problem {
+    format!("this workbook is damaged or unsupported ({problem}); save it again, or save the jobs as CSV")
+}
 
 /// Whether the file is an xlsx workbook. Other zip archives are left to the shared readers, which say what they are.
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
@@ -25,15 +34,19 @@ pub(super) fn is_workbook(bytes: &[u8]) -> bool {
 
 /// The table, and a note for the user.
 pub(super) fn to_csv(bytes: &[u8]) -> Result<(String, String), Problem> {
-    let mut package = Package::open(bytes)?;
-    let book = Book::read(&mut package)?;
+    super::without_panics(|| convert(bytes)).unwrap_or_else(|| Err(damaged("it can't be decoded")))
+}
+
+fn convert(bytes: &[u8]) -> Result<(String, String), Problem> {
+    let mut book = Book::open(bytes)?;
+    let sheets = book.xlsx.sheets_metadata().iter();
+    let visible =
+        sheets.filter(|sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible);
+    let names: Vec<String> = visible.map(|sheet| sheet.name.clone()).collect();
     let (mut best, mut with_jobs) = (None::<(Fit, &str, String, bool)>, Vec::new());
-    for (name, member) in &book.sheets {
-        let budget = Budget::for_file(bytes.len());
-        let (mut csv, has_timedeltas) = book.sheet(&mut package, member, budget, false)?;
-        if has_timedeltas {
-            (csv, _) = book.sheet(&mut Package::open(bytes)?, member, budget, true)?;
-        }
+    for name in &names {
+        let timedeltas = book.timedeltas(name)?;
+        let (csv, has_timedeltas) = (book.sheet(name, &timedeltas)?, !timedeltas.is_empty());
         let fit = Fit::of(&csv);
         if fit == Fit::Jobs {
             with_jobs.push(format!("\"{name}\""));
@@ -90,203 +103,100 @@ impl Fit {
     }
 }
 
-/// What a cell's number format makes of its number.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Style {
-    #[default]
-    Number,
-    /// A date, a time of day or a duration, in days.
-    Days,
-    /// The built-in format `0`, which pandas gives to its durations in days.
-    Whole,
-}
+/// A cell's row and column, from 0.
+type Position = (u32, u32);
 
-impl Style {
-    /// The built-in formats are listed in ECMA-376, part 1, section 18.8.30.
-    fn of(id: &str, code: Option<&str>) -> Style {
-        let is_time = match code {
-            Some(code) => has_time_part(code),
-            None => matches!(id.parse(), Ok(14..=22 | 27..=36 | 45..=47 | 50..=58)),
-        };
-        match id {
-            _ if is_time => Style::Days,
-            "1" => Style::Whole,
-            _ => Style::Number,
-        }
-    }
-}
-
-/// Whether a format shows a year, month, day, hour, minute or second, apart from literal text and colors.
-fn has_time_part(code: &str) -> bool {
-    let mut letters = code.chars().map(|letter| letter.to_ascii_lowercase());
-    while let Some(letter) = letters.next() {
-        match letter {
-            '"' => _ = letters.find(|letter| *letter == '"'),
-            '\\' | '_' | '*' => _ = letters.next(),
-            '[' => {
-                let inner: String = letters.by_ref().take_while(|letter| *letter != ']').collect();
-                if ["h", "hh", "m", "mm", "s", "ss"].contains(&&*inner) {
-                    return true;
-                }
-            }
-            'y' | 'm' | 'd' | 'h' | 's' => return true,
-            _ => {}
-        }
-    }
-    false
-}
-
-#[derive(Default)]
-struct Book {
-    /// The name and the zip member of each visible sheet.
-    sheets: Vec<(String, String)>,
-    strings: Vec<String>,
-    styles: Vec<Style>,
-    counts_from_1904: bool,
+struct Book<'a> {
+    xlsx: Xlsx<Cursor<&'a [u8]>>,
+    budget: Budget,
     /// Whether openpyxl or XlsxWriter wrote it, as they do for pandas.
     is_from_python: bool,
 }
 
-impl Book {
-    fn read(package: &mut Package<'_>) -> Result<Book, Problem> {
-        // The kind and the member of each part, by ID.
-        let mut parts = BTreeMap::new();
-        package.walk("xl/_rels/workbook.xml.rels", &mut |step| {
-            if let Step::Open("Relationship", tag) = step {
-                let [id, kind, target] =
-                    ["Id", "Type", "Target"].map(|name| attribute(tag, name).unwrap_or_default());
-                let member = target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned);
-                parts.insert(id, (kind.rsplit('/').next().unwrap_or_default().to_owned(), member));
-            }
-            Ok(())
-        })?;
-        let mut book = Book::default();
-        package.walk(WORKBOOK, &mut |step| {
-            match step {
-                Step::Open("calcPr", tag) => book.is_from_python = attribute(tag, "fullCalcOnLoad").is_some(),
-                Step::Open("workbookPr", tag) => {
-                    book.counts_from_1904 |=
-                        matches!(attribute(tag, "date1904").as_deref(), Some("1" | "true"));
-                }
-                Step::Open("sheet", tag)
-                    if attribute(tag, "state").is_none_or(|state| state == "visible") =>
-                {
-                    let part = attribute(tag, "id").and_then(|id| parts.remove(&id));
-                    if let Some((_, member)) = part.filter(|(kind, _)| kind == "worksheet") {
-                        book.sheets.push((attribute(tag, "name").unwrap_or_default(), member));
-                    }
-                }
-                _ => {}
-            }
-            Ok(())
-        })?;
-        for (kind, member) in parts.values() {
-            match kind.as_str() {
-                "sharedStrings" => book.strings = shared_strings(package, member)?,
-                "styles" => book.styles = styles(package, member)?,
-                _ => {}
+impl<'a> Book<'a> {
+    fn open(bytes: &'a [u8]) -> Result<Self, Problem> {
+        // calamine has no limit on what a file expands to, and doesn't read far enough to verify its checksums.
+        let (budget, mut expanded) = (Budget::for_file(bytes.len()), 0u64);
+        let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
+        for index in 0..archive.len() {
+            let member = archive.by_index(index).map_err(damaged)?;
+            let size = member.size();
+            expanded = expanded.saturating_add(size);
+            budget.check(expanded)?;
+            if io::copy(&mut member.take(size + 1), &mut io::sink()).map_err(damaged)? > size {
+                return Err(damaged("a part is larger than it says"));
             }
         }
-        Ok(book)
+        let settings = io::read_to_string(archive.by_name(WORKBOOK).map_err(damaged)?).unwrap_or_default();
+        let xlsx = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
+        Ok(Book { xlsx, budget, is_from_python: settings.contains("fullCalcOnLoad") })
     }
 
-    /// The sheet with each row on the line that has its number, and whether it has durations from pandas. Those are
-    /// converted only if `whole_is_days` is set.
-    fn sheet(
-        &self,
-        package: &mut Package<'_>,
-        member: &str,
-        budget: Budget,
-        whole_is_days: bool,
-    ) -> Result<(String, bool), Problem> {
-        let (mut grid, mut cell, mut next_column) = (Grid::new(budget), Cell::default(), 0);
-        let mut timedeltas = Timedeltas::default();
-        package.walk(member, &mut |step| {
-            match step {
-                Step::Open("row", tag) => {
-                    let number = attribute(tag, "r").and_then(|number| number.parse().ok()).unwrap_or(0);
-                    if number > ROWS_MAX {
-                        return Err(damaged("a row number is too large"));
-                    }
-                    (grid.row_count() + 1..number).try_for_each(|_| grid.end_row())?;
-                    next_column = 0;
-                }
-                Step::Close("row", _) => grid.end_row()?,
-                Step::Open("c", tag) => {
-                    let style =
-                        attribute(tag, "s").and_then(|index| self.styles.get(index.parse::<usize>().ok()?));
-                    cell = Cell {
-                        column: attribute(tag, "r").and_then(|name| column_of(&name)).unwrap_or(next_column),
-                        kind: attribute(tag, "t").unwrap_or_default(),
-                        style: match style {
-                            Some(Style::Whole) if whole_is_days => Style::Days,
-                            other => other.copied().unwrap_or_default(),
-                        },
-                        ..Cell::default()
-                    };
-                    next_column = cell.column.saturating_add(1);
-                }
-                Step::Close("f", _) => cell.has_formula = true,
-                Step::Close("v", value) => {
-                    cell.value.text.push_str(value);
-                }
-                Step::Close("c", _) => match self.text(&cell)? {
-                    text if text.is_empty() => {}
-                    text => {
-                        grid.push_at(cell.column, &text)?;
-                        timedeltas.learn(&cell, text);
-                    }
-                },
-                other => cell.value.take_in(&other),
+    /// The cells of a sheet that hold durations from pandas.
+    fn timedeltas(&mut self, name: &str) -> Result<BTreeSet<Position>, Problem> {
+        let mut cells = self.xlsx.worksheet_cells_reader(name).map_err(damaged)?;
+        let formats = cells.styles().iter().map(|style| style.number_format.as_ref()?.format_id);
+        let is_whole: Vec<bool> = formats.map(|format| format == Some(WHOLE_FORMAT)).collect();
+        let mut found = Timedeltas::default();
+        if self.is_from_python && is_whole.contains(&true) {
+            while let Some((cell, style)) = cells.next_cell_with_style_id().map_err(damaged)? {
+                found.learn(cell.get_position(), cell.get_value(), is_whole.get(style) == Some(&true));
             }
-            Ok(())
-        })?;
-        Ok((grid.into_csv(), self.is_from_python && timedeltas.are_present()))
-    }
-
-    fn text(&self, cell: &Cell) -> Result<String, Problem> {
-        let value = &cell.value.text;
-        Ok(match (cell.kind.as_str(), value.trim().parse::<f64>()) {
-            // Libraries write formulas without computing them. That must not pass for an empty cell.
-            ("" | "n", _) if value.is_empty() && cell.has_formula => "[formula without a value]".to_owned(),
-            ("s", _) if !value.is_empty() => {
-                let shared = value.trim().parse().ok().and_then(|index: usize| self.strings.get(index));
-                shared.ok_or_else(|| damaged("a cell's text is missing"))?.clone()
-            }
-            ("b", _) => (value == "1").to_string(),
-            ("" | "n", Ok(days)) if cell.style == Style::Days && days.abs() < 1e7 => self.time(days),
-            ("" | "n", Ok(number)) => number.to_string(),
-            _ => value.clone(),
-        })
-    }
-
-    fn time(&self, days: f64) -> String {
-        // Excel's times are exact to a millisecond.
-        let nanos = (days * 86_400_000.0).round() as i128 * 1_000_000;
-        if days < FIRST_DATE {
-            return cell::duration(nanos);
         }
-        let nanos = nanos - SERIALS_OF_1970[usize::from(self.counts_from_1904)] * NANOS_PER_DAY;
-        // A day alone can be joined with a column that has the time.
-        if nanos % NANOS_PER_DAY == 0 { cell::date(nanos) } else { cell::moment(nanos, false) }
+        Ok(if found.are_present() { found.cells } else { BTreeSet::new() })
+    }
+
+    /// The sheet with each row on the line that has its number.
+    fn sheet(&mut self, name: &str, timedeltas: &BTreeSet<Position>) -> Result<String, Problem> {
+        let counts_from_1904 = self.xlsx.has_1904_epoch();
+        let mut cells = self.xlsx.worksheet_cells_reader(name).map_err(damaged)?;
+        let mut grid = Grid::new(self.budget);
+        while let Some(cell) = cells.next_cell_with_formula_metadata().map_err(damaged)? {
+            let text = match cell.value {
+                // Libraries write formulas without computing them. That must not pass for an empty cell.
+                DataRef::Empty if cell.formula.is_some() => "[formula without a value]".to_owned(),
+                DataRef::DateTime(time) => days_as_text(time.as_f64(), counts_from_1904),
+                DataRef::Float(days) if timedeltas.contains(&cell.pos) => {
+                    days_as_text(days, counts_from_1904)
+                }
+                other => calamine::Data::from(other).to_string(),
+            };
+            let (row, column) = cell.pos;
+            if row >= ROWS_MAX || (row as usize) < grid.row_count() {
+                return Err(damaged("a row number is too large or out of order"));
+            }
+            if !text.is_empty() {
+                (grid.row_count()..row as usize).try_for_each(|_| grid.end_row())?;
+                grid.push_at(column as usize, &text)?;
+            }
+        }
+        grid.end_row()?;
+        Ok(grid.into_csv())
     }
 }
 
-#[derive(Default)]
-struct Cell {
-    column: usize,
-    kind: String,
-    style: Style,
-    has_formula: bool,
-    value: RichText,
+/// A date, a time of day or a duration.
+fn days_as_text(days: f64, counts_from_1904: bool) -> String {
+    if days.abs() >= 1e7 {
+        return days.to_string();
+    }
+    // Excel's times are exact to a millisecond.
+    let nanos = (days * 86_400_000.0).round() as i128 * 1_000_000;
+    if days < FIRST_DATE {
+        return cell::duration(nanos);
+    }
+    let nanos = nanos - SERIALS_OF_1970[usize::from(counts_from_1904)] * NANOS_PER_DAY;
+    // A day alone can be joined with a column that has the time.
+    if nanos % NANOS_PER_DAY == 0 { cell::date(nanos) } else { cell::moment(nanos, false) }
 }
 
-/// Evidence that the cells with [`Style::Whole`] are durations from pandas, which writes them as days.
+/// Evidence that the cells with [`WHOLE_FORMAT`] are durations from pandas, which writes them as days.
 #[derive(Default)]
 struct Timedeltas {
+    cells: BTreeSet<Position>,
     /// The last text above each column's numbers.
-    headers: BTreeMap<usize, String>,
-    columns: BTreeSet<usize>,
+    headers: BTreeMap<u32, String>,
+    columns: BTreeSet<u32>,
     has_fractions: bool,
     has_too_many_days: bool,
     /// Whether any number has no format, which is how pandas writes numbers other than durations.
@@ -294,15 +204,18 @@ struct Timedeltas {
 }
 
 impl Timedeltas {
-    fn learn(&mut self, cell: &Cell, text: String) {
-        match (matches!(&*cell.kind, "" | "n"), cell.style) {
-            (false, _) if !self.columns.contains(&cell.column) => _ = self.headers.insert(cell.column, text),
-            (true, Style::Whole) => {
-                self.columns.insert(cell.column);
-                self.has_fractions |= text.contains('.');
-                self.has_too_many_days |= !text.parse().is_ok_and(|days: f64| days <= TIMEDELTA_DAYS_MAX);
+    fn learn(&mut self, (row, column): Position, value: &DataRef<'_>, is_whole: bool) {
+        match (value, value.get_string()) {
+            (DataRef::Float(days), _) if is_whole => {
+                self.cells.insert((row, column));
+                self.columns.insert(column);
+                self.has_fractions |= days.fract() != 0.0;
+                self.has_too_many_days |= *days > TIMEDELTA_DAYS_MAX;
             }
-            (true, Style::Number) => self.has_plain_numbers = true,
+            (DataRef::Float(_), _) => self.has_plain_numbers = true,
+            (_, Some(text)) if !self.columns.contains(&column) => {
+                _ = self.headers.insert(column, text.to_owned())
+            }
             _ => {}
         }
     }
@@ -321,82 +234,14 @@ impl Timedeltas {
     }
 }
 
-/// Text that may be split into runs, without its phonetic reading.
-#[derive(Default)]
-struct RichText {
-    text: String,
-    is_phonetic: bool,
-}
-
-impl RichText {
-    fn take_in(&mut self, step: &Step<'_>) {
-        match step {
-            Step::Open("rPh", _) => self.is_phonetic = true,
-            Step::Close("rPh", _) => self.is_phonetic = false,
-            Step::Close("t", text) if !self.is_phonetic => self.text.push_str(text),
-            _ => {}
-        }
-    }
-}
-
-fn shared_strings(package: &mut Package<'_>, member: &str) -> Result<Vec<String>, Problem> {
-    let (mut strings, mut current) = (Vec::new(), RichText::default());
-    package.walk(member, &mut |step| {
-        match step {
-            Step::Close("si", _) => strings.push(std::mem::take(&mut current).text),
-            other => current.take_in(&other),
-        }
-        Ok(())
-    })?;
-    Ok(strings)
-}
-
-fn styles(package: &mut Package<'_>, member: &str) -> Result<Vec<Style>, Problem> {
-    let (mut styles, mut codes, mut is_of_cells) = (Vec::new(), BTreeMap::new(), false);
-    package.walk(member, &mut |step| {
-        match step {
-            Step::Open("numFmt", tag) => {
-                codes.extend(attribute(tag, "numFmtId").zip(attribute(tag, "formatCode")));
-            }
-            Step::Open("cellXfs", _) => is_of_cells = true,
-            Step::Close("cellXfs", _) => is_of_cells = false,
-            Step::Open("xf", tag) if is_of_cells => {
-                let id = attribute(tag, "numFmtId").unwrap_or_default();
-                styles.push(Style::of(&id, codes.get(&id).map(String::as_str)));
-            }
-            _ => {}
-        }
-        Ok(())
-    })?;
-    Ok(styles)
-}
-
-/// The column of a cell such as `AB7`, from 0.
-fn column_of(name: &str) -> Option<usize> {
-    let letters = name.bytes().take_while(u8::is_ascii_uppercase).take(4);
-    letters.fold(0, |column: usize, letter| column * 26 + usize::from(letter - b'A') + 1).checked_sub(1)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn only_time_formats_make_days_of_a_number() {
-        for code in ["yyyy-mm-dd", "[h]", "[$-409]h:mm AM/PM", "d \"days\""] {
-            assert!(has_time_part(code), "{code}");
-        }
-        for code in ["General", "#,##0;[Red]-#,##0", "0 \"hours\"", "0\\s", "0.00E+00"] {
-            assert!(!has_time_part(code), "{code}");
-        }
-    }
-
-    #[test]
     fn days_are_a_date_or_a_duration() {
-        let book = |counts_from_1904| Book { counts_from_1904, ..Book::default() };
-        assert_eq!(book(false).time(46_091.5), "2026-03-10T12:00:00");
-        assert_eq!(book(true).time(44_629.0), "2026-03-10");
-        assert_eq!(book(false).time(1.083_333_333_333_333), "26:00:00");
-        assert_eq!(["A1", "AB7", "7"].map(column_of), [Some(0), Some(27), None]);
+        assert_eq!(days_as_text(46_091.5, false), "2026-03-10T12:00:00");
+        assert_eq!(days_as_text(44_629.0, true), "2026-03-10");
+        assert_eq!(days_as_text(1.083_333_333_333_333, false), "26:00:00");
     }
 }

@@ -2,7 +2,7 @@
 
 use super::heading::is_among;
 use super::number::is_digits;
-use crate::stamp;
+use switchyard_model::calendar::checked_days_to;
 
 /// Dates without a year are first parsed in this leap year, because it has every day.
 pub const LEAP_YEAR: u32 = 2024;
@@ -109,8 +109,8 @@ pub fn compact(text: &str) -> Option<f64> {
         return None;
     }
     let [year, month, day, hour, minute, second] =
-        [0, 2, 4, 6, 8, 10].map(|at| digits.get(at..at + 2).unwrap_or("0"));
-    Some(stamp(&format!("20{year}-{month}-{day}T{hour}:{minute}:{second}"))?.as_secs_f64())
+        [0, 2, 4, 6, 8, 10].map(|at| digits.get(at..at + 2).unwrap_or("00"));
+    Some(crate::stamp(&format!("20{year}-{month}-{day}T{hour}:{minute}:{second}"))?.as_secs_f64())
 }
 
 fn midnight(year: &str, month: &str, day: &str) -> Option<f64> {
@@ -122,7 +122,7 @@ fn midnight(year: &str, month: &str, day: &str) -> Option<f64> {
     let month =
         month.parse().ok().or_else(|| Some(MONTHS.iter().position(|names| is_among(month, names))? + 1))?;
     let day = ["st", "nd", "rd", "th"].iter().find_map(|ending| day.strip_suffix(ending)).unwrap_or(day);
-    Some(stamp(&format!("{year}-{month}-{day}T0:0:0"))?.as_secs_f64())
+    Some(checked_days_to(year.into(), month.try_into().ok()?, day.parse().ok()?)? as f64 * 86_400.0)
 }
 
 /// By how many seconds a date's time zone is ahead of UTC, if it names one.

@@ -68,7 +68,6 @@ pub use order::CustomOrder;
 pub(crate) use pass::CustomPass;
 pub(crate) use runner::Runner;
 pub(crate) use script::begin_pass;
-pub use script::edit_distance;
 pub use script::{Example, Script, with_script_notes};
 pub use textbook::Textbook;
 pub use views::{JobView, NodeView};

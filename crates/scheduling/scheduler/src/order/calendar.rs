@@ -16,8 +16,11 @@ pub(super) fn next_period(months: u32, now: SimTime, offset: SimDuration) -> Opt
     let (year, month, _) = calendar::date_of(day as i64 - DAYS_BEFORE_1970 as i64);
     let (months, passed) = (i64::from(months), (year - FIRST_YEAR) * 12 + month - 1);
     let first = (passed.checked_div(months)? + 1) * months;
-    let next =
-        DAYS_BEFORE_1970.checked_add_signed(calendar::days_to(FIRST_YEAR + first / 12, first % 12 + 1, 1))?;
+    let next = DAYS_BEFORE_1970.checked_add_signed(calendar::days_to(
+        FIRST_YEAR + first / 12,
+        first % 12 + 1,
+        1,
+    )?)?;
     let micros = next.checked_mul(DAY_SECS * 1_000_000)?;
     micros.checked_sub(offset.as_micros()).map(SimTime::from_micros)
 }

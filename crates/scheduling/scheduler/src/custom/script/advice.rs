@@ -128,20 +128,6 @@ pub(super) fn closest<'a>(word: &str, names: &mut dyn Iterator<Item = &'a str>) 
     // Among equally distant names, swapped letters are the likeliest cause.
     let foreign_letters = |name: &str| word.chars().filter(|letter| !name.contains(*letter)).count();
     let (distance, _, name) =
-        names.map(|name| (edit_distance(&word, &plain(name)), foreign_letters(name), name)).min()?;
+        names.map(|name| (strsim::levenshtein(&word, &plain(name)), foreign_letters(name), name)).min()?;
     (distance <= (word.len() / 2).min(2)).then_some(name)
-}
-
-/// The Levenshtein distance.
-pub fn edit_distance(word: &str, name: &str) -> usize {
-    let mut row: Vec<usize> = (0..=name.len()).collect();
-    for letter in word.bytes() {
-        let mut diagonal = row[0];
-        row[0] += 1;
-        for (index, other) in name.bytes().enumerate() {
-            let least = (diagonal + usize::from(letter != other)).min(row[index].min(row[index + 1]) + 1);
-            diagonal = std::mem::replace(&mut row[index + 1], least);
-        }
-    }
-    row[name.len()]
 }

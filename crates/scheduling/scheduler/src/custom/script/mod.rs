@@ -26,7 +26,6 @@ use rhai::{
 };
 use switchyard_model::RunDigest;
 
-pub use self::advice::edit_distance;
 use self::api::SharedCluster;
 use self::errors::at;
 pub(crate) use self::limits::begin_pass;
