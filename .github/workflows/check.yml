@@ -78,8 +78,6 @@ jobs:
           path: /usr/local/cargo/registry
           key: check-${{ hashFiles('Cargo.lock') }}
       - run: rustup toolchain install --no-self-update
-      - if: inputs.release && matrix.parts == 'browser'
-        run: cargo install trunk --version 0.21.14 --locked --debug
       - name: Run the check
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -133,7 +133,7 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await page.close();
 
   const teacher = user(desk);
-  await desk.dropBytes('week-1.zip', zipOf({
+  await desk.dropBytes('week-1.zip', await zipOf({
     '李明/work.html': file,
     '李明/work-1.html': file,
     'b/onlinetext.html': `<!DOCTYPE html><html><body><p>${pasted.replaceAll('\n', '<br>')}</p></body></html>`,
@@ -231,13 +231,13 @@ test('returning to an earlier attempt leaves its rounds first', () => {
 
 test('a zip over the limits is refused, and a damaged one or a large file is only listed', async () => {
   const list = (/** @type {Uint8Array} */ bytes) => listUploads([{ name: 'week.zip', file: new Blob([new Uint8Array(bytes)]) }], listZip);
-  await assert.rejects(list(zipOf(Object.fromEntries(Array.from({ length: 2001 }, (_, index) => [index, ''])))), /up to 2,000 files/);
-  const bytes = zipOf({ large: ' '.repeat(5 << 20), small: 'x', '__MACOSX/small': '', '.DS_Store': '' });
+  await assert.rejects(list(await zipOf(Object.fromEntries(Array.from({ length: 2001 }, (_, index) => [index, ''])))), /up to 2,000 files/);
+  const bytes = await zipOf({ large: ' '.repeat(5 << 20), small: 'x', '__MACOSX/small': '', '.DS_Store': '' });
   const entries = await list(bytes);
   assert.deepEqual(entries.map(({ name }) => name), ['week/large', 'week/small']);
   await assert.rejects(entries[0].read(), /larger than 4 MiB/);
   await assert.rejects((await list(bytes.subarray(0, -30)))[0].read(), /damaged or incomplete/);
-  const understated = zipOf({ large: ' '.repeat(5 << 20) });
+  const understated = await zipOf({ large: ' '.repeat(5 << 20) });
   understated.writeUInt32LE(10, understated.lastIndexOf('PK\x01\x02') + 24);
   await assert.rejects((await list(understated))[0].read(), /damaged inside/);
 });

@@ -24,7 +24,7 @@ const bar = /** @type {HTMLProgressElement} */ (document.querySelector('progress
 async function fetchStatus() {
   try {
     const response = await fetch(`/.build/status${location.pathname}`);
-    // Another server, such as Trunk, has taken over the port.
+    // Another server has taken over the port.
     if (response.status === 404) return { state: 'ready' };
     return await response.json();
   } catch {

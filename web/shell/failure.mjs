@@ -86,8 +86,6 @@ function onError(event) {
   if (event.target instanceof HTMLScriptElement) {
     // site.mjs answers for the scripts that only carry data.
     if (event.target.className !== 'data') fail('start', `Failed to load ${event.target.src || 'a script'}`);
-  } else if (wasRefused(event.error)) {
-    event.preventDefault();
   } else if (event.error instanceof Error) {
     fail(kindNow(), event.error);
   }
@@ -95,19 +93,9 @@ function onError(event) {
 
 /** @param {PromiseRejectionEvent} event */
 function onRejection(event) {
-  if (wasRefused(event.reason)) {
-    event.preventDefault();
-  } else if (event.reason instanceof Error && !isDenial(event.reason)) {
+  if (event.reason instanceof Error && !isDenial(event.reason)) {
     fail(kindNow(), event.reason);
   }
-}
-
-/**
- * The loader's own way to stop a start that the page has already explained.
- * @param {unknown} reason
- */
-function wasRefused(reason) {
-  return reason instanceof Error && reason.name === 'NotStarted';
 }
 
 /**

@@ -3,7 +3,7 @@
 //
 // - `fail(kind, detail)` shows a failure page: `no-webgl2`, `context-lost`, `panic` or `start`.
 // - `pickFile()` opens the file dialog.
-// - `mayStart()` and `loading` are for start.mjs, and for web/loader.mjs, which starts the page under Trunk.
+// - `mayStart()` and `loading` are for start.mjs.
 //
 // The app must set `data-ready="1"` on the root element once it has drawn, and export `switchyard_open_file` and
 // `switchyard_report`. Screen reader announcements go to `#live`.

@@ -1,13 +1,13 @@
 // Reads files of the page's own folder. The service worker uses this too, and has no document.
 
 /**
- * What the build says about its files in the `data-` attributes of the script `#app`. Under Trunk it says nothing.
+ * What the build says about its files in the `data-` attributes of the script `#app`.
  * Only `cargo xtask dist` sets more than `module` and `bytes`.
  * @type {Partial<Record<'module' | 'bytes' | 'version' | 'gzip' | 'worker' | 'classroom' | 'megabytes' | 'engineModule' | 'engineBytes' | 'engineGzip' | 'engineWorker', string>>}
  */
 export const build = { ...globalThis.document?.getElementById('app')?.dataset };
 
-/** The address of the JavaScript that wasm-bindgen wrote, unless it is bundled. Both Trunk and xtask name it in such a link. */
+/** The address of the JavaScript that wasm-bindgen wrote, unless it is bundled. */
 export const bindings = /** @type {HTMLLinkElement | null} */ (globalThis.document?.querySelector('link[rel=modulepreload][href*=switchyard-app]'))?.href ?? '';
 
 /** In a sandboxed frame or from `file:` the page's own folder counts as another origin. */

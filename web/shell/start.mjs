@@ -1,4 +1,4 @@
-// Fetches and starts the app. Pages that Trunk built start it themselves, with `web/loader.mjs`.
+// Fetches and starts the app.
 
 import { downloadModule } from './download.mjs';
 import { progress, starting, whenReady } from './loading.mjs';
@@ -22,6 +22,6 @@ async function start() {
   const [module, app] = await parts;
   const wasm = await app.default({ module_or_path: keepModule(file.path, module) });
   window.wasmBindings = app;
-  // Scripts around the page wait for this event, whichever tool built it.
+  // Scripts around the page wait for this event. Its name is part of the documented interface.
   dispatchEvent(new CustomEvent('TrunkApplicationStarted', { detail: { wasm } }));
 }

@@ -49,7 +49,7 @@ async function main() {
   const background = [OFFLINE_LIST, 'service-worker.js', ...installed.keys(), ...addOfflineList(files)].filter((name) => !firstVisit.includes(name));
   const minimal = minimalFolder(files);
   if (values.minimal) writeFolder(values.minimal, minimal);
-  files.set(MINIMAL_ZIP, zip(minimal, 'switchyard'));
+  files.set(MINIMAL_ZIP, await zip(minimal, 'switchyard'));
   files.set('examples/index.html', Buffer.from(String(files.get('examples/index.html')).replace('id="download" hidden', 'id="download"')));
 
   /** @type {import('./size.mjs').Manifest['files']} */

@@ -28,27 +28,26 @@ mod skipped;
 mod test;
 mod tidy;
 mod tools;
-mod trunk;
 #[cfg(test)]
 mod workspace_tests;
 
 use std::process::ExitCode;
 
-use args::Task;
+use args::{Xtask, XtaskCmd as Task};
 use problem::Outcome;
 
 fn main() -> ExitCode {
     if let Some(code) = test::wrapper::run_rustc() {
         return code;
     }
-    let task = match args::parse(std::env::args().skip(1)) {
-        Ok(task) => task,
-        Err(problem) => {
-            eprintln!("error: {problem}\n\n{}", args::HELP);
-            return ExitCode::from(2);
-        }
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let outcome = match arguments.split_first() {
+        // The suite has options of its own.
+        Some((task, rest)) if task == "bench" => bench::bench(rest),
+        Some(_) => perform(Xtask::from_env_or_exit().subcommand),
+        None => Xtask::from_vec(vec!["--help".into()]).map_or_else(|help| help.exit(), |_| Ok(())),
     };
-    match perform(&task) {
+    match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(problem) => {
             eprintln!("\nerror: {problem}");
@@ -57,27 +56,23 @@ fn main() -> ExitCode {
     }
 }
 
-fn perform(task: &Task) -> Outcome {
-    match *task {
-        Task::Help => {
-            println!("{}", args::HELP);
-            Ok(())
+fn perform(task: Task) -> Outcome {
+    match task {
+        Task::Build(options) => build::build(options.release).map(|_| ()),
+        Task::Serve(options) => serve::serve(options.port.map_or(serve::PORT, u16::from), options.release),
+        Task::Dist(options) => {
+            let url = options.url.as_ref().map(|url| url.0.as_str());
+            if options.quick { dist::quick(url) } else { dist::dist(url) }
         }
-        Task::Build { release } => build::build(release).map(|_| ()),
-        Task::Serve { port, release } => serve::serve(port, release),
-        Task::Dist { ref url, quick: true } => dist::quick(url.as_deref()),
-        Task::Dist { ref url, quick: false } => dist::dist(url.as_deref()),
-        Task::Engine { release } => engine::build(release),
-        Task::TrunkHook => trunk::hook(),
-        Task::Docs => docs::docs(),
-        Task::Bench { ref arguments } => bench::bench(arguments),
-        Task::Measure => bench::measure(),
-        Task::Size { crates: false } => size::size(),
-        Task::Size { crates: true } => size::crates(),
-        Task::CheckPackage => package::check(),
-        Task::CheckPython => python::lint().and_then(|()| python::test()),
-        Task::CheckTrunk { release } => build::build(release).and_then(|_| trunk::check(release)),
-        Task::Tidy => tidy::tidy(),
-        Task::Test(ref plan) => test::test(plan),
+        Task::Engine(options) => engine::build(options.release),
+        Task::Docs(_) => docs::docs(),
+        Task::Bench(_) => bench::bench(&[]),
+        Task::Measure(_) => bench::measure(),
+        Task::Size(options) if options.crates => size::crates(),
+        Task::Size(_) => size::size(),
+        Task::CheckPackage(_) => package::check(),
+        Task::CheckPython(_) => python::lint().and_then(|()| python::test()),
+        Task::Tidy(_) => tidy::tidy(),
+        Task::Test(options) => test::test(&test::Plan::of(options)?),
     }
 }

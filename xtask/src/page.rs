@@ -1,4 +1,4 @@
-//! Assembles the site from `index.html` and the assets in its `<link data-trunk>` elements, which Trunk also reads.
+//! Assembles the site from `index.html` and the assets in its `<link data-asset>` elements.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -90,12 +90,12 @@ fn element(root: &Path, app: &App, site: &Path, link: &Link<'_>) -> Outcome<Stri
             ))
         }
         other => Err(Problem::new(format!(
-            "index.html has <link data-trunk rel=\"{other}\">, which xtask/src/page.rs doesn't support."
+            "index.html has <link data-asset rel=\"{other}\">, which xtask/src/page.rs doesn't support."
         ))),
     }
 }
 
-/// One `<link data-trunk …>`: its text between the brackets.
+/// One `<link data-asset …>`: its text between the brackets.
 struct Link<'a>(&'a str);
 
 impl<'a> Link<'a> {
@@ -109,12 +109,12 @@ impl<'a> Link<'a> {
 }
 
 fn replace_links(page: &str, mut element: impl FnMut(&Link<'_>) -> Outcome<String>) -> Outcome<String> {
-    let mut parts = page.split("<link data-trunk");
+    let mut parts = page.split("<link data-asset");
     let mut built = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let (link, rest) = part
             .split_once('>')
-            .ok_or_else(|| Problem::new("index.html: a <link data-trunk> tag is not closed."))?;
+            .ok_or_else(|| Problem::new("index.html: a <link data-asset> tag is not closed."))?;
         built += &element(&Link(link))?;
         built += rest;
     }
@@ -177,7 +177,7 @@ mod tests {
 
     #[test]
     fn links_are_replaced_and_all_else_stays() {
-        let page = "<a>\n<link data-trunk rel=\"x\" href=\"web/y\">\n<link rel=\"icon\"><b>";
+        let page = "<a>\n<link data-asset rel=\"x\" href=\"web/y\">\n<link rel=\"icon\"><b>";
         let built = replace_links(page, |link| Ok(link.attribute("href")?.to_owned())).unwrap();
         assert_eq!(built, "<a>\nweb/y\n<link rel=\"icon\"><b>");
         let said =

@@ -14,6 +14,7 @@ use crate::run::step;
 use crate::{build, docs, engine, node, page, paths};
 use status::{Stage, Status};
 
+pub(crate) const PORT: u16 = 8080;
 /// The page's source files and folders.
 const SOURCES: [&str; 8] =
     ["index.html", "Cargo.toml", "Cargo.lock", "src", "crates", "web", "assets", "traces"];
@@ -101,13 +102,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn everything_that_the_page_includes_is_watched_here_and_by_trunk() {
+    fn everything_that_the_page_includes_is_watched() {
         let read = |name| std::fs::read_to_string(paths::root().join(name)).unwrap();
-        for link in read("index.html").split("<link data-trunk").skip(1) {
+        for link in read("index.html").split("<link data-asset").skip(1) {
             let path = link.split('>').next().unwrap().split("href=\"").nth(1).unwrap_or("src/");
             assert!(SOURCES.contains(&path.split('/').next().unwrap()), "{path}");
         }
-        assert!(read("Trunk.toml").contains(&format!("watch = {SOURCES:?}")));
     }
 
     #[test]

@@ -16,8 +16,8 @@ use std::time::Instant;
 use crate::problem::Outcome;
 use crate::run::step_table;
 use crate::{paths, skipped};
-pub(crate) use plan::Plan;
 use plan::Tier;
+pub(crate) use plan::{Part, Plan};
 use results::Results;
 
 /// Runs the checks, and prints how long each step took and what was skipped. A failure stops only the steps that

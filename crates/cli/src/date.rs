@@ -2,12 +2,12 @@
 
 use jiff::Timestamp;
 use jiff::civil::DateTime;
-use jiff::tz::TimeZone;
+use jiff::tz::Offset;
 
 /// Parses a date such as `2026-03-01T14:30` or `2026-03-01` into a Unix timestamp.
 pub(crate) fn seconds_of(text: &str) -> Option<i64> {
     let date: DateTime = text.parse().ok()?;
-    Some(date.to_zoned(TimeZone::UTC).ok()?.timestamp().as_second())
+    Some(Offset::UTC.to_timestamp(date).ok()?.as_second())
 }
 
 /// Formats a Unix timestamp as `2026-03-01 14:30:00`, or returns `None` if it is out of range.

@@ -10,7 +10,7 @@ import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
 const files = readFolder(process.argv[2]);
-const buffer = zip(files, 'class');
+const buffer = await zip(files, 'class');
 const [site, browser] = await Promise.all([serveSite(), launch()]);
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });

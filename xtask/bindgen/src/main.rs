@@ -1,7 +1,6 @@
 //! What xtask does with a WebAssembly module: runs wasm-bindgen on it, or lists its bytes by crate.
 //!
-//! This is a separate program, so that only page builds compile wasm-bindgen and wasmparser. It accepts the
-//! arguments that Trunk passes to `wasm-bindgen`, so the comparison with Trunk needs no download.
+//! This is a separate program, so that only page builds compile wasm-bindgen and wasmparser.
 #![allow(
     clippy::print_stdout,
     clippy::print_stderr,
@@ -18,8 +17,7 @@ use std::process::ExitCode;
 
 use wasm_bindgen_cli_support::Bindgen;
 
-const USAGE: &str =
-    "expected --out-dir=FOLDER [--out-name=NAME] MODULE.wasm, --sizes MODULE.wasm, or --version";
+const USAGE: &str = "expected --out-dir=FOLDER [--out-name=NAME] MODULE.wasm, or --sizes MODULE.wasm";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -34,7 +32,6 @@ fn main() -> ExitCode {
 
 fn perform(arguments: &[&str]) -> Result<(), Box<dyn Error>> {
     match arguments {
-        ["--version"] => println!("wasm-bindgen {}", wasm_bindgen_shared::version()),
         ["--sizes", path] => {
             let module = std::fs::read(path).map_err(|error| format!("{path}: {error}"))?;
             print!("{}", sizes::Sizes::of(&module)?);
@@ -52,7 +49,6 @@ fn generate(arguments: &[&str]) -> Result<(), Box<dyn Error>> {
         match argument.split_once('=').unwrap_or((argument, "")) {
             ("--out-dir", path) => folder = Some(path),
             ("--out-name", name) => _ = bindgen.out_name(name),
-            ("--target", "web") | ("--no-typescript", "") => {}
             _ if module.is_none() && !argument.starts_with('-') => module = Some(argument),
             _ => return Err(format!("{argument}: {USAGE}").into()),
         }

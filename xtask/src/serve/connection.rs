@@ -1,6 +1,7 @@
 //! Just enough HTTP to serve files on localhost: one request per connection.
 //!
-//! `tiny_http` isn't used because its thread pool can leave one of several simultaneous connections unanswered.
+//! `tower-http`'s `ServeDir` adds 23 CPU-seconds to the first build with `hyper`, and about 50 with `axum`. `tiny_http` can
+//! leave one of several simultaneous connections unanswered.
 
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::TcpStream;

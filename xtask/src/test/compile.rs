@@ -119,16 +119,12 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
-    fn plan(arguments: &str) -> Plan {
-        Plan::parse(arguments.split_whitespace().map(str::to_owned)).unwrap()
-    }
-
     #[test]
     fn only_test_executables_are_collected() {
         let test = r#"{"profile":{"test":true},"executable":"x","manifest_path":"a/Cargo.toml",
             "target":{"kind":["test"],"name":"raft","src_path":"a/lib.rs"}}"#;
         assert_eq!(
-            parse(test, &plan("--gate --skip-short")),
+            parse(test, &Plan::parse("--gate --skip-short")),
             Some(Executable {
                 path: "x".into(),
                 package: "a".into(),
@@ -136,18 +132,18 @@ mod tests {
                 filter: SLOW_MODULES.to_vec()
             })
         );
-        assert_eq!(parse(&test.replace("true", "false"), &plan("")), None);
-        assert_eq!(parse(r#"{"reason":"build-finished"}"#, &plan("")), None);
+        assert_eq!(parse(&test.replace("true", "false"), &Plan::parse("")), None);
+        assert_eq!(parse(r#"{"reason":"build-finished"}"#, &Plan::parse("")), None);
     }
 
     #[test]
     fn skip_short_runs_what_the_short_check_left_out() {
-        let rest = plan("--gate --skip-short");
-        let mut skipped = filter("--test=raft", &plan(""));
+        let rest = Plan::parse("--gate --skip-short");
+        let mut skipped = filter("--test=raft", &Plan::parse(""));
         skipped.retain(|argument| *argument != "--skip");
         assert_eq!(filter("--test=raft", &rest), skipped);
         assert!(filter("--lib=raft", &rest).is_empty());
-        assert!(filter("--test=raft", &plan("--all --skip-short")).is_empty());
-        assert!(filter("--test=raft", &plan("--gate")).is_empty());
+        assert!(filter("--test=raft", &Plan::parse("--all --skip-short")).is_empty());
+        assert!(filter("--test=raft", &Plan::parse("--gate")).is_empty());
     }
 }

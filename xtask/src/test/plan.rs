@@ -1,7 +1,9 @@
 //! Decides which tier and which parts of the check a command line selects.
 
-use crate::browsers;
+use std::str::FromStr;
+
 use crate::problem::{Outcome, Problem};
+use crate::{args, browsers};
 
 /// How thorough a check is. Each tier includes the ones before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,7 +32,8 @@ impl Tier {
 
 /// A part of the check that can be run by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
+#[allow(unreachable_pub, reason = "xflags makes the arguments public")]
+pub enum Part {
     Lint,
     Rust,
     Package,
@@ -48,13 +51,13 @@ const PARTS: [(&str, Part); 6] = [
     ("hosts", Part::Hosts),
 ];
 
-impl Part {
-    fn parse(name: &str) -> Outcome<Self> {
-        PARTS.into_iter().find(|&(known, _)| known == name).map(|(_, part)| part).ok_or_else(|| {
-            let valid = PARTS.map(|(name, _)| name).join(", ");
-            Problem::new(format!(
-                "Unexpected argument {name:?} for `cargo xtask test`. Options: --gate, --all, --release. Parts: {valid}."
-            ))
+impl FromStr for Part {
+    type Err = String;
+
+    fn from_str(name: &str) -> Result<Self, String> {
+        let known = PARTS.into_iter().find(|&(known, _)| known == name).map(|(_, part)| part);
+        known.ok_or_else(|| {
+            format!("unknown part {name:?}; choose from {}", PARTS.map(|(name, _)| name).join(", "))
         })
     }
 }
@@ -74,7 +77,7 @@ const ADDITIONS: &[(Tier, Part, &str)] = &[
     (Tier::Release, Part::Package, "installing the command with `cargo install`"),
     (Tier::Release, Part::Python, "building and installing the wheel with pip"),
     (Tier::Release, Part::Browser, "the fully optimized site and its size limits"),
-    (Tier::Release, Part::Browser, "every lab in every layout, Trunk, Next.js, Vite and Hugo"),
+    (Tier::Release, Part::Browser, "every lab in every layout, Next.js, Vite and Hugo"),
     (Tier::Release, Part::Hosts, "the faults on real hosts"),
 ];
 
@@ -89,18 +92,12 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    /// Reads the arguments after `cargo xtask test`.
-    pub(crate) fn parse(arguments: impl Iterator<Item = String>) -> Outcome<Self> {
-        let (mut tier, mut skip_short, mut named) = (Tier::Short, false, Vec::new());
-        for argument in arguments {
-            match argument.as_str() {
-                "--gate" => tier = tier.max(Tier::Gate),
-                "--all" => tier = tier.max(Tier::Full),
-                "--release" => tier = Tier::Release,
-                "--skip-short" => skip_short = true,
-                name => named.push(Part::parse(name)?),
-            }
-        }
+    pub(crate) fn of(
+        args::Test { parts: named, gate, all, release, skip_short }: args::Test,
+    ) -> Outcome<Self> {
+        let tiers = [(release, Tier::Release), (all, Tier::Full), (gate, Tier::Gate)];
+        let mut tier =
+            tiers.into_iter().find(|(is_given, _)| *is_given).map_or(Tier::Short, |(_, tier)| tier);
         if skip_short && tier == Tier::Short {
             return Err(Problem::new("--skip-short requires --all, --gate or --release."));
         }
@@ -109,6 +106,16 @@ impl Plan {
         }
         // The larger tiers run the same tests with longer searches, so they can't skip any.
         Ok(Self { tier, skip_short: skip_short && tier == Tier::Gate, named })
+    }
+
+    #[cfg(test)]
+    #[allow(clippy::unwrap_used)]
+    pub(super) fn parse(line: &str) -> Self {
+        let words = ["test"].into_iter().chain(line.split_whitespace()).map(Into::into).collect();
+        let args::XtaskCmd::Test(options) = args::Xtask::from_vec(words).unwrap().subcommand else {
+            unreachable!()
+        };
+        Plan::of(options).unwrap()
     }
 
     pub(super) fn is_release(&self) -> bool {
@@ -164,7 +171,7 @@ mod tests {
             ("browser --release", Tier::Release, "browser", false),
             ("hosts", Tier::Full, "hosts", false),
         ] {
-            let plan = Plan::parse(line.split_whitespace().map(str::to_owned)).unwrap();
+            let plan = Plan::parse(line);
             let selected: Vec<_> =
                 PARTS.iter().filter(|(_, part)| plan.has(*part)).map(|(name, _)| *name).collect();
             assert_eq!(selected.join(" "), parts, "{line}");

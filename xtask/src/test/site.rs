@@ -6,7 +6,7 @@ use super::results::{Results, require_tests};
 use crate::problem::Outcome;
 use crate::run::{command, run, run_reading, step};
 use crate::skipped::Skipped;
-use crate::{browsers, build, dist, engine, node, paths, size, trunk};
+use crate::{browsers, build, dist, engine, node, paths, size};
 
 /// Compiles all five WebAssembly modules, and assembles the page. This needs only Rust.
 pub(super) fn compile(release: bool) -> Outcome {
@@ -22,11 +22,6 @@ pub(super) fn compile(release: bool) -> Outcome {
 
 /// Returns whether there is a site to test.
 pub(super) fn package(release: bool, results: &mut Results) -> bool {
-    if release && trunk::is_installed() {
-        results.record(trunk::check(release));
-    } else if release {
-        results.skipped.push(Skipped::new("the comparison with Trunk", "Trunk isn't installed"));
-    }
     let option = if release { None } else { Some("--quick") };
     let is_packaged =
         results.record(engine::copy_into_site(release, &paths::site()).and_then(|()| dist::package(option)));

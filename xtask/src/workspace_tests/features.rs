@@ -21,11 +21,3 @@ fn the_python_module_reuses_the_libraries_of_the_tests() {
     let changed = &crates("--workspace") - &crates("--workspace --features=switchyard-python/extension");
     assert!(changed.is_empty(), "enable PyO3's features in the app's build dependencies: {changed:?}");
 }
-
-/// Trunk names no package, so it selects the default members.
-#[test]
-fn trunk_compiles_the_same_app_as_xtask() {
-    let wasm = "--target=wasm32-unknown-unknown --edges=no-dev";
-    let changed = &crates(&format!("{wasm} --package=switchyard-app")) - &crates(wasm);
-    assert!(changed.is_empty(), "a default member changes the page's features: {changed:?}");
-}

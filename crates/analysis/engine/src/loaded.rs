@@ -6,7 +6,7 @@ use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{Fleet, SimTime};
 use switchyard_sim::{Environment, LateStart, Scenario, World};
-use switchyard_workload::{Keep, Workload, WriteFormat, read_text, write};
+use switchyard_workload::{Keep, Workload, read_text};
 
 use crate::prepared::{Prepared, with_legacy_environment};
 use crate::run_source::{JobSource, RunSource};

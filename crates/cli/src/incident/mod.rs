@@ -30,10 +30,7 @@ pub(crate) type Task<'a> = (&'a Incident, u64);
 pub(crate) fn catalog(args: &FolderArgs) -> Result<Catalog, Failure> {
     let mut catalog = Catalog::default();
     let Some(path) = &args.from else {
-        BUILT_IN
-            .iter()
-            .try_for_each(|(name, text)| catalog.add(name, text.as_bytes()))
-            .map_err(Failure::Incident)?;
+        BUILT_IN.iter().try_for_each(|(name, text)| catalog.add(name, text)).map_err(Failure::Incident)?;
         return Ok(catalog);
     };
     for file in files_in(path)? {

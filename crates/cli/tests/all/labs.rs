@@ -31,7 +31,10 @@ fn recorded_measurements_are_reproduced() {
         switchyard_test_data::files_in(FOLDER).len(),
         "only the index and the glossary are unlisted"
     );
-    for measured in list.iter().filter_map(|entry| Lab::read(&bytes(&entry.name)).unwrap().measured) {
+    for measured in list
+        .iter()
+        .filter_map(|entry| Lab::read(str::from_utf8(&bytes(&entry.name)).unwrap()).unwrap().measured)
+    {
         let printed: String = measured.commands.iter().map(|line| output(line)).collect();
         assert!(!measured.rows.is_empty(), "{printed}");
         for (label, value, source) in &measured.rows {

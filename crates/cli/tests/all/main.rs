@@ -20,6 +20,7 @@ mod forecasts;
 mod grading;
 mod headlines;
 mod incidents;
+mod input_files;
 mod inspect;
 mod interruptions;
 mod lab_comparison;

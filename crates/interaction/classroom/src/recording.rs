@@ -12,7 +12,6 @@ use switchyard_lessons::lab::{Lab, StepError, Text};
 use switchyard_link::{Base, Files, Link, Writer};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Event, Intervention, World};
-use switchyard_workload::{WriteFormat, write};
 
 use crate::assignment::{check_name, lab_link};
 

@@ -5,7 +5,7 @@ use switchyard_model::Limits;
 use super::context::Context;
 use super::options::Options;
 use super::scontrol::keyword;
-use super::{Printed, refuse, report, sacct};
+use super::{Printed, report, sacct};
 
 pub(super) const OPTIONS: &str = "-n --noheader, -P --parsable2";
 const FIELDS: &str = "Cluster Account User Share GrpJobs MaxJobs";

@@ -118,9 +118,8 @@ impl Change {
             Change::FixedSplit => format!("split{equals}fixed"),
             Change::Early(early) => format!("early{equals}{}", duration::print(*early)),
             Change::Quota(team, gpus) => format!("{}:{team}{equals}{gpus}", table::QUOTA),
-            Change::Borrow(team, limit) => {
-                format!("{}:{team}{equals}{}", table::BORROW, values::print_borrowing(*limit))
-            }
+            Change::Borrow(team, Some(gpus)) => format!("{}:{team}{equals}{gpus}", table::BORROW),
+            Change::Borrow(team, None) => format!("{}:{team}{equals}any", table::BORROW),
             _ => {
                 let spec = self.spec();
                 spec.given()

@@ -359,7 +359,9 @@ fn a_replay_has_the_jobs_of_the_forecast_under_the_same_names() {
         let texts: Vec<(&str, &str)> = files.texts.iter().map(|(name, text)| (&**name, &**text)).collect();
         let by_queue = Dump::with_queues(&texts).unwrap().0.names();
         let mut plain = Dump::default();
-        texts.iter().for_each(|(name, text)| plain.add(name, Box::new(text.as_bytes())).unwrap());
+        texts.iter().for_each(|(name, text)| {
+            plain.add(&mut switchyard_text::Source::open(name, text.as_bytes()).unwrap()).unwrap()
+        });
         let plain = plain.names();
         let managed = live.dumped_queues().unwrap().jobs.into_iter().map(|dumped| dumped.queued);
         for queued in managed.filter(|queued| queued.blocked.is_none()) {

@@ -173,6 +173,8 @@ fn a_roster_is_filled_in_and_the_rest_is_listed() {
         let export = class.export(Format::Moodle, Some(moodle.as_bytes())).unwrap();
         assert_eq!((&*lines(&export.csv)[1], export.unmatched.len()), ("Bo|B|s2|||bo@example.edu|1|100", 3));
         assert!(class.export(Format::Canvas, Some(moodle.as_bytes())).is_err());
+        let latin_1 = class.export(Format::Canvas, Some(b"Student,ID,Section\nZo\xeb,1,A\n"));
+        assert!(latin_1.is_err_and(|problem| problem.starts_with("Line 2 of the roster")));
     }
     for wrong in [canvas, "", "PK\u{3}\u{4}"] {
         assert!(class.export(Format::Moodle, Some(wrong.as_bytes())).is_err());

@@ -138,6 +138,13 @@ fn names_and_answers_stay_text() {
 }
 
 #[test]
+fn a_submission_in_another_encoding_is_refused() {
+    let latin_1: Vec<u8> =
+        hand_in("Zoë", &["a0"]).chars().map(|letter| u8::try_from(letter).unwrap_or(b'?')).collect();
+    assert!(HandIn::read(&latin_1).unwrap_err().ends_with("Save the file as UTF-8."));
+}
+
+#[test]
 fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
     let page = hand_in("Zoë", &["a0,a0,n,a1"]);
     let utf16: Vec<u8> = format!("\u{feff}{}", hand_in("Zoë B", &["a0,a0,n,a1"]).replace('\n', "\r\n"))

@@ -1,6 +1,6 @@
 //! Reads rows that were copied from a spreadsheet, a CSV file, a Markdown table or a PDF.
 
-use switchyard_text::sheet::cells::{Cells, Split, is_total, unwrapped};
+use switchyard_text::sheet::cells::{Cells, Split, is_total};
 
 use super::Column::{Arrival, Limit, Nodes, Priority, Runtime};
 use super::{Column, JobTable, Row, Rule};

@@ -154,6 +154,7 @@ fn typed_logs_are_read_however_they_are_spelled_or_refused_with_a_rule() {
         "C:\nA: 1 1 2\nB: 1",
         "index 1 2 3\nS1: 1 1 2\nS2: 1\nS3:",
         "    1 2 3\nS1: 1 1 2\nS2: 1\nS3:",
+        "   7 8 9\na: 1 1 2\nb: 1\nc:",
         "1 1 2\n1\n-\nLog index: 0 1 2",
         "| Server | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | | | |",
         ";1;2;3\r\n\"S1\";1;1;2\r\n\"S2\";1;;\r\n\"S3\";;;\r\n;;;\r\n",

@@ -73,7 +73,7 @@ fn a_shared_run_goes_on_with_its_actions() {
 fn a_lab_needs_its_file() {
     let lab = attributes(r#"figure="gantt" lab="backfill""#);
     assert_eq!(Figure::lab_name(&lab).as_deref(), Some("backfill"));
-    Figure::shared(&lab, Some(include_bytes!("../../../../../traces/labs/backfill.json"))).unwrap();
+    Figure::shared(&lab, Some(include_str!("../../../../../traces/labs/backfill.json"))).unwrap();
 }
 
 #[test]

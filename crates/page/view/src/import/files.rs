@@ -9,7 +9,6 @@ use switchyard_engine::import::{
 use switchyard_format::count;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::site_files::Role;
-use switchyard_lessons::incident::Incident;
 use switchyard_settings::quotas::team_names;
 
 use super::FileList;

@@ -1,7 +1,7 @@
 //! Writes typed values as text that has only one reading.
 
 use jiff::Timestamp;
-use jiff::tz::TimeZone;
+use jiff::tz::Offset;
 
 /// Stands for a list, which no field of a job can be.
 pub(super) const LIST: &str = "[list]";
@@ -15,7 +15,7 @@ pub(super) fn moment(nanos: i128, is_utc: bool) -> String {
     let is_valid = (Timestamp::MIN.as_nanosecond()..=Timestamp::MAX.as_nanosecond()).contains(&nanos);
     match is_valid.then(|| Timestamp::from_nanosecond(nanos)) {
         Some(Ok(at)) if is_utc => at.to_string(),
-        Some(Ok(at)) => at.to_zoned(TimeZone::UTC).datetime().to_string(),
+        Some(Ok(at)) => Offset::UTC.to_datetime(at).to_string(),
         _ => OUT_OF_RANGE.to_owned(),
     }
 }

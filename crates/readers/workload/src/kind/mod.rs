@@ -99,7 +99,7 @@ impl FileKind {
             }
             FileKind::Demand => (
                 "the demand curve of an inference service",
-                "use it as a service's demand, as in `switchyard run --service 'NAME: demand=FILE'`",
+                "use it as a service's demand, as in `switchyard run SCENARIO --service chat:gpus=8,demand=FILE`",
             ),
             FileKind::Downtime(_) => (
                 "a table of node events or reservations",

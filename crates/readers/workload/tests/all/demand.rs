@@ -163,14 +163,11 @@ fn a_refusal_says_what_to_do() {
 
 #[test]
 fn a_table_of_jobs_is_not_taken_for_demand() {
+    assert!(is_demand("time,replicas\n0,many\n") && is_demand("Time,chat\n2026-03-10 00:00,5 req/s\n"));
     assert!(
-        Demand::recognizes("time,replicas\n0,many\n")
-            && Demand::recognizes("Time,chat\n2026-03-10 00:00,5 req/s\n")
-    );
-    assert!(
-        !Demand::recognizes("time,runtime,replicas,gpus\n0,60,2,8\n")
-            && !Demand::recognizes("time,len,size\n0,6,8\n")
-            && !Demand::recognizes("Arrival Time,Burst Time\n0,6\n1,4\n")
+        !is_demand("time,runtime,replicas,gpus\n0,60,2,8\n")
+            && !is_demand("time,len,size\n0,6,8\n")
+            && !is_demand("Arrival Time,Burst Time\n0,6\n1,4\n")
     );
 }
 
@@ -241,4 +238,8 @@ fn unrelated_columns_are_never_added_up() {
         check(&table(names), "0s:161/12h:470", "sum of 3 series");
     }
     check(&hourly("time,paris,tokyo", &[(0, "97,3"), (12, "395,5")]), HALF_DAYS, "sum of 2 series");
+}
+
+fn is_demand(text: &str) -> bool {
+    switchyard_workload::classify("f", text) == Ok(switchyard_workload::FileKind::Demand)
 }

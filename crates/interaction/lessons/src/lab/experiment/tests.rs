@@ -88,7 +88,7 @@ fn each_goal_of_an_elective_can_be_met_but_not_with_the_first_button() {
     let is_graded =
         |name: &String| name.contains('.') && list.iter().any(|entry| entry.name == base_name(name));
     for name in editions().into_iter().filter(is_graded) {
-        let lab = Arc::new(Lab::read(&crate::testing::text_of(&format!("traces/labs/{name}.json"))).unwrap());
+        let lab = Arc::new(Lab::read(&text_of(&format!("traces/labs/{name}.json"))).unwrap());
         let mut answers = lab.steps.iter().flat_map(|step| &step.answers);
         assert!(answers.all(|answer| answer.is_correct() == (answer.correct == Some(true))), "{name}");
         let mut player = Player::new(Arc::clone(&lab), None).unwrap();
