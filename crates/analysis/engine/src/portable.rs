@@ -9,7 +9,7 @@ use switchyard_model::{
     CollectTree, Dependency, Job, JobId, JobSpec, Names, Oracle, Outcome, Shape, SharedSort,
 };
 use switchyard_sim::{Command, ListedJob, Scenario, WorkloadSource, World};
-use switchyard_workload::{Workload, read};
+use switchyard_workload::{Keep, Workload, read_text};
 
 use crate::loaded::jobs_file;
 
@@ -113,8 +113,8 @@ impl Portable {
         scenario.workload = WorkloadSource::Trace { file: file.into(), as_is: true };
         let text = jobs_file(&Workload::new(&scenario.name, self.start.jobs().to_vec()))
             .map_err(|error| error.to_string())?;
-        let (trace, _) =
-            read(file, text.as_bytes(), &InputFile::options()).map_err(|error| error.to_string())?;
+        let (trace, _) = read_text(file, &text, &InputFile::options(), Keep::Nothing)
+            .map_err(|error| error.to_string())?;
         self.check(&scenario, Some(trace), &Numbers::new())?;
         Ok((scenario, text))
     }

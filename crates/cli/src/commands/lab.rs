@@ -6,8 +6,8 @@ use switchyard_workload::FileKind;
 
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
+use crate::hand_ins;
 use crate::lesson::{self, LessonArgs};
-use crate::{hand_ins, open};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]

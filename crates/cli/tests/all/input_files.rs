@@ -34,7 +34,10 @@ fn an_ended_job_is_found_in_a_history_however_that_was_saved() {
     let (queue, nodes) = (file("ended_queue.csv", QUEUE), file("ended_nodes.txt", NODES));
     let answers = [history.as_bytes(), &packed.finish().unwrap(), &wide]
         .map(|bytes| answer(&[&queue, &nodes, &saved("ended_history.txt", bytes)], "50"));
-    assert!(answers[0].contains("FAILED") && answers.iter().all(|one| *one == answers[0]), "{answers:?}");
+    assert!(
+        answers[0].contains("Job 50 failed") && answers.iter().all(|one| *one == answers[0]),
+        "{answers:?}"
+    );
 }
 
 #[test]
@@ -64,7 +67,7 @@ fn a_reason_is_explained_although_running_jobs_have_no_nodes() {
         38 main lena RUNNING None 4:00:00\n37 main lena RUNNING None 4:00:00\n\
         PARTITION AVAIL TIMELIMIT NODES STATE NODELIST\nmain* up 1-00:00:00 1 mix w1\nshort up 45:00 1 idle w4\n";
     let said = answer(&[&file("no_node_list.txt", paste)], "42");
-    assert!(said.contains("45 min") && said.contains("%R"), "{said}");
+    assert!(said.contains("over the time limit") && said.contains("%R"), "{said}");
 }
 
 /// With a quantum of 1, the jobs end at 9, 8 and 6, so they wait 5, 5 and 4.
@@ -87,6 +90,14 @@ fn invalid_bytes_are_reported_in_every_kind_of_file() {
         let said = switchyard(&[command, &saved("latin_1.txt", bytes)]);
         let all = (said.out + &said.err).split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(said.code == 0 && all.contains("invalid UTF-8") && all.contains("line 2"), "{all}");
+    }
+}
+
+#[test]
+fn a_missing_column_gets_the_option_that_supplies_it() {
+    for (table, option) in [("submit,runtime\n0,60\n", "procs=1"), ("runtime,cpus\n60,2\n", "submit=0")] {
+        let error = switchyard(&["inspect", &file("missing_column.csv", table)]).err;
+        assert!(error.contains("--columns") && error.contains(option), "{error}");
     }
 }
 

@@ -137,7 +137,7 @@ fn a_file_of_the_wrong_kind_gets_a_usage_hint() {
         file("refusals-jobs.conf", "ClusterName=c\nNodeName=n[1-2] CPUs=8\nPartitionName=p Nodes=ALL\n");
     let said = switchyard(&["replay", &conf, "--policy", "easy"]);
     assert_eq!((said.code, &*said.out), (3, ""));
-    assert!(said.err.contains("is a slurm.conf file; pass it with --slurm-conf"), "{}", said.err);
+    assert!(said.err.contains("is a slurm.conf file; use it as in `switchyard replay"), "{}", said.err);
 }
 
 #[test]
@@ -187,9 +187,10 @@ fn oversized_and_empty_configurations_are_refused() {
     let list = file("refusals-list.json", "[]");
     let include = file("refusals-include.conf", "Include /dev/zero\n");
     for (option, path, expected) in [
-        ("--slurm-conf", "/dev/zero", "/dev/zero is larger than 64 MiB"),
-        ("--fleet", "/dev/zero", "/dev/zero is larger than 64 MiB"),
-        ("--slurm-conf", &include, "line 1: can't include /dev/zero: /dev/zero is larger than 64 MiB"),
+        ("--slurm-conf", "/dev/zero", "zero, line 1: found a null byte"),
+        ("--fleet", "/dev/zero", "zero, line 1: found a null byte"),
+        ("--slurm-conf", &include, "line 1: can't include /dev/zero: zero, line 1: found a null byte"),
+        ("--fleet", &file("refusals-large.json", &" ".repeat(65 << 20)), "is larger than 64 MiB"),
         ("--fleet", &list, "expected a JSON object starting with {, found \"[]\""),
     ] {
         let said = switchyard(&["replay", &trace, option, path, "--policy", "easy"]);

@@ -87,7 +87,7 @@ pub(crate) fn check_name(what: &str, name: &str) -> Result<(), String> {
 /// # Errors
 /// When the file is invalid, or too large for a link.
 pub fn lab_link(text: &str) -> Result<(Arc<Lab>, String), String> {
-    let lab = Arc::new(Lab::read(&text).map_err(|problem| format!("The lab is invalid: {problem}."))?);
+    let lab = Arc::new(Lab::read(text).map_err(|problem| format!("The lab is invalid: {problem}."))?);
     let link = Writer::default().write(&Link::to_lab(Arc::clone(&lab))).map_err(|error| match error {
         LinkError::Limit(what) => {
             format!("The lab doesn't fit in a link, because links don't support {what}.")

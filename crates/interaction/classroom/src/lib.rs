@@ -19,7 +19,7 @@
 //! - **`scripts`:** Since version 2: for each challenge, its `step`, the best `script`, its `time`, and whether it `missed`
 //!   the goal. A script that missed isn't run again.
 //!
-//! The last line is a checksum of everything before `</script>`. A change of line endings or encoding doesn't affect
+//! The last line is a checksum of everything before `</script>`. Saving it with other line endings or as UTF-16 doesn't affect
 //! it. Attempts that differ only in predictions are the same run, which is replayed once.
 //!
 //! The text form is the same JSON, compressed with zlib and encoded as Base64, between the lines

@@ -311,7 +311,7 @@ fn job_lines(source: &RunSource, world: &World, end: SimTime) -> Result<Vec<Stri
 /// Plays the lab to its end, and returns the text of each step.
 fn rehearse(file: &str) -> Result<Vec<String>, String> {
     let invalid = |problem| format!("This can't be recorded: {problem}.");
-    let lab = Lab::read_generated(&file).map_err(invalid)?;
+    let lab = Lab::read_generated(file).map_err(invalid)?;
     lab.rehearse().map_err(|error| match error {
         StepError::Invalid(problem) => invalid(problem),
         StepError::TooLong(_) => TOO_LATE.to_owned(),

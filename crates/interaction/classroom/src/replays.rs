@@ -67,7 +67,7 @@ impl Replays {
     fn lab(&mut self, file: &str) -> Result<&mut KnownLab, String> {
         let index = self.0.iter().position(|known| known.file == file).unwrap_or(self.0.len());
         if index == self.0.len() {
-            let lab = Lab::read(&file).map_err(|problem| format!("a lab is invalid: {problem}"))?;
+            let lab = Lab::read(file).map_err(|problem| format!("a lab is invalid: {problem}"))?;
             self.0.push(KnownLab {
                 file: file.to_owned(),
                 fingerprint: fingerprint(&lab),

@@ -47,7 +47,7 @@ fn identify(fingerprint: String, version: u64) -> String {
 }
 
 fn fingerprint_of_file(text: &str) -> Result<String, String> {
-    Ok(fingerprint(&Lab::read(&text).map_err(|problem| format!("A lab is invalid: {problem}."))?))
+    Ok(fingerprint(&Lab::read(text).map_err(|problem| format!("A lab is invalid: {problem}."))?))
 }
 
 impl Rubric {

@@ -25,7 +25,9 @@ pub fn figures_in(article: &str) -> Vec<Attributes> {
 }
 
 fn element(html: &str) -> Option<Attributes> {
-    let Some(Ok(Token::StartTag(tag))) = Tokenizer::new(html).next() else { return None };
+    // Browsers accept what the standard calls errors, such as an equals sign in an unquoted value.
+    let first = Tokenizer::new(html).flatten().find(|token| !matches!(token, Token::Error(_)));
+    let Some(Token::StartTag(tag)) = first else { return None };
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     (**tag.name == *b"switch-yard")
         .then(|| tag.attributes.iter().map(|(name, value)| (text(name), text(value))).collect())

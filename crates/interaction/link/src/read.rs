@@ -124,7 +124,7 @@ impl Keys {
             return Ok(lab);
         }
         if let Some(text) = self.text("lab_file") {
-            return Ok(Base::LabFile(Arc::new(Lab::read(&text)?)));
+            return Ok(Base::LabFile(Arc::new(Lab::read(text)?)));
         }
         if let Some(text) = self.text("scenario") {
             return Ok(Base::Scenario(Arc::new(

@@ -30,6 +30,8 @@ pub struct InputFile {
     pub checksums: Checksums,
     /// Whether it is a trace with recorded waits. That is known once it has been examined.
     pub has_waits: bool,
+    /// Whether it has Kubernetes objects. That is known once it has been examined.
+    pub is_dump: bool,
     /// Whether it is the job table inside a lab, which the page reads without a worker.
     pub is_inline: bool,
 }
@@ -62,6 +64,7 @@ impl InputFile {
             stored: None,
             checksums: Checksums::default(),
             has_waits: false,
+            is_dump: false,
             is_inline: false,
         }
     }

@@ -192,7 +192,7 @@ mod tests {
     use std::io::Write as _;
 
     fn packed(bytes: &[u8]) -> Vec<u8> {
-        let mut encoder = GzEncoder::new(Vec::new(), Compression::new(1));
+        let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
         encoder.write_all(bytes).unwrap();
         encoder.finish().unwrap()
     }
@@ -253,8 +253,8 @@ mod tests {
 
     #[test]
     fn compression_bombs_and_damaged_archives_are_refused() {
-        let bomb = packed(&vec![b'\n'; 100 << 20]);
-        let said = lines(&bomb).unwrap_err().to_string();
+        let bomb = packed(&vec![b'x'; 1 << 20]).repeat(100);
+        let said = text_of("f", &bomb).map(drop).unwrap_err().to_string();
         assert!(said.starts_with("f expands to more than 200 times its size ("), "{said}");
         let mut torn = packed("12 34\n".repeat(100_000).as_bytes());
         torn.truncate(torn.len() / 2);

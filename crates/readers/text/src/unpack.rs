@@ -61,7 +61,16 @@ pub fn decompressed<'a>(file: &str, mut input: impl Read + 'a) -> Result<Box<dyn
         }
         _ => return Err(ReadError::Compressed { file: file.to_owned(), tool }),
     };
-    Ok(Box::new(RatioLimitedReader { file: file.to_owned(), tool, decoder, taken, out: 0 }))
+    let mut output = RatioLimitedReader { file: file.to_owned(), tool, decoder, taken, out: 0 };
+    let mut start = Vec::new();
+    // zstd is much faster than parsing, so reading ahead refuses a bomb before any of it is parsed.
+    if compression == Compression::Zstd {
+        (&mut output)
+            .take(FREE_BYTES + 1)
+            .read_to_end(&mut start)
+            .map_err(|error| ReadError::of_io(file, error))?;
+    }
+    Ok(Box::new(Cursor::new(start).chain(output)))
 }
 
 /// Reads all of `input`, unless it is larger than `mebibytes`.

@@ -8,7 +8,7 @@ use switchyard_incident::{
 
 fn catalog() -> Catalog {
     let mut catalog = Catalog::default();
-    BUILT_IN.iter().for_each(|(name, text)| catalog.add(name, &text).unwrap());
+    BUILT_IN.iter().for_each(|(name, text)| catalog.add(name, text).unwrap());
     catalog
 }
 
@@ -111,7 +111,7 @@ fn each_broken_rule_is_named() {
         let problem = Incident::read(&file.to_string()).unwrap_err();
         assert!(problem.contains(words), "{place}: {problem}");
     }
-    assert!(catalog().add("copy.json", &BUILT_IN[0].1).unwrap_err().contains("must be unique"));
+    assert!(catalog().add("copy.json", BUILT_IN[0].1).unwrap_err().contains("must be unique"));
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn a_file_is_the_same_however_it_was_saved() {
 #[test]
 fn seeds_pick_incidents_evenly_and_tickets_survive_new_incidents() {
     let (all, mut fewer) = (catalog(), Catalog::default());
-    BUILT_IN[..3].iter().for_each(|(name, text)| fewer.add(name, &text).unwrap());
+    BUILT_IN[..3].iter().for_each(|(name, text)| fewer.add(name, text).unwrap());
     for incident in all.all() {
         let drawn = (0..200 * all.all().len() as u64)
             .filter(|seed| all.find(Ticket::any(*seed)).unwrap().id == incident.id)

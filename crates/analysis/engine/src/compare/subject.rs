@@ -7,8 +7,7 @@ use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::list::Seeds;
 use switchyard_settings::{Effect, PolicySpec, PolicyStep, Variant, table};
 use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};
-use switchyard_site::snapshot::Part;
-use switchyard_workload::{FileKind, LimitModel, Recipe, kind_of};
+use switchyard_workload::{LimitModel, Recipe};
 
 use super::Plan;
 use crate::RunRequest;
@@ -177,16 +176,10 @@ impl Subject {
         plan.policies.iter().any(|name| self.policy(name).is_ok_and(|policy| has_teams([&policy])))
     }
 
-    fn has_only_dumps(&self) -> bool {
-        self.0
-            .files()
-            .all(|file| kind_of(&file.name, &file.bytes) == Ok(FileKind::Snapshot(Part::Kubernetes)))
-    }
-
     /// A policy for single pods can't take over a running cluster, so a plan that has one replays a dump from its first pod.
     /// So does one with Kueue, Volcano or KAI, which need each pod's queue.
     pub fn replays_dump(&self, plan: &Plan) -> bool {
-        let is_of_queues = || self.has_teams(plan) && self.has_only_dumps();
+        let is_of_queues = || self.has_teams(plan) && self.0.files().all(|file| file.is_dump);
         self.0.is_snapshot() && (self.has_per_pod_policy(plan) || is_of_queues())
     }
 
@@ -268,7 +261,7 @@ impl Subject {
             Compare::new(request, variants, inputs, session)
         };
         let mut compare = if self.replays_dump(plan) {
-            if !self.has_only_dumps() {
+            if !self.0.files().all(|file| file.is_dump) {
                 return refuse!(
                     "a per-pod policy needs a trace or a kubectl dump, not a Slurm snapshot; choose Kubernetes instead"
                 );

@@ -57,11 +57,13 @@ pub struct Examined {
     pub text: String,
     /// Where the file had invalid bytes, unless that is in a trace's report.
     pub note: Option<String>,
+    /// Whether it has Kubernetes objects.
+    pub is_dump: bool,
 }
 
 impl From<Kind> for Examined {
     fn from(kind: Kind) -> Examined {
-        Examined { kind, text: String::new(), note: None }
+        Examined { kind, text: String::new(), note: None, is_dump: false }
     }
 }
 
@@ -73,8 +75,9 @@ pub(super) fn hardware_of(file: &InputFile, text: &str) -> Result<Hardware, Erro
 pub(super) fn examine(file: &InputFile, kind: FileKind, mut source: Source<'_>) -> Result<Examined, Error> {
     let (name, text) = (&*file.name, source.whole()?);
     let note = source.invalid_lines().map(|lines| lines.note(file.base_name()));
+    let is_dump = kind == FileKind::Snapshot(Part::Kubernetes);
     let refused = |why: &str| Ok(Kind::Refused(format!("{name} is {why}")).into());
-    let without_text = |kind| Ok(Examined { kind, text: String::new(), note: note.clone() });
+    let without_text = |kind| Ok(Examined { kind, text: String::new(), note: note.clone(), is_dump });
     let kind = match kind {
         FileKind::Demand => {
             return without_text(Kind::Demand(Demand::read(name, &text).map_err(|error| match error {
@@ -116,5 +119,5 @@ pub(super) fn examine(file: &InputFile, kind: FileKind, mut source: Source<'_>) 
         FileKind::SlurmConf | FileKind::GresConf | FileKind::TopologyConf | FileKind::Site => Kind::Site,
         other => return Err(other.misplaced(name).into()),
     };
-    Ok(Examined { kind, text, note })
+    Ok(Examined { kind, text, note, is_dump })
 }

@@ -261,7 +261,8 @@ impl Import {
             match answer {
                 Ok(Answer::Examined(checksums, examined)) => {
                     let kind;
-                    Examined { kind, text: entry.text, note: entry.note } = *examined;
+                    Examined { kind, text: entry.text, note: entry.note, is_dump: entry.file.is_dump } =
+                        *examined;
                     entry.file.has_waits = matches!(&kind, Kind::Trace(trace) if trace.has_waits);
                     (entry.file.checksums, entry.kind) = (checksums, Some(kind));
                 }

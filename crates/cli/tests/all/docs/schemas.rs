@@ -147,7 +147,7 @@ fn the_scenario_schema_follows_the_parser() {
 #[test]
 fn the_lab_schema_follows_the_parser() {
     let root = schema("lab.schema.json");
-    Parser(|text| Lab::read(&text).expect_err(text)).check(&inlined(&root, &root), "");
+    Parser(|text| Lab::read(text).expect_err(text)).check(&inlined(&root, &root), "");
 }
 
 #[test]

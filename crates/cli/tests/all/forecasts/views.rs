@@ -14,6 +14,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 use switchyard_sim::{Command, Event, JobState, Order, Scenario, World};
+use switchyard_site::snapshot::Part;
 use switchyard_test_data::{recording, recordings_in};
 use switchyard_view::forecast::{
     Answer, Change, ChangeKind, ForecastState, Forecaster, LiveCluster, Question,
@@ -22,6 +23,7 @@ use switchyard_view::inspector::InspectorView;
 use switchyard_view::queue_table::{QueueView, Sort};
 use switchyard_view::queues::QueuesView;
 use switchyard_workload::kubernetes::Dump;
+use switchyard_workload::{FileKind, classify};
 
 use crate::common::{figures, file, scratch};
 use crate::forecasts::dumps::{node, pending, running, with};
@@ -55,7 +57,10 @@ impl Files {
     }
 
     fn open(&self) -> Opened {
-        let files = self.texts.iter().map(|(name, text)| InputFile::new(name, text.as_bytes()));
+        let files = self.texts.iter().map(|(name, text)| InputFile {
+            is_dump: classify(name, text) == Ok(FileKind::Snapshot(Part::Kubernetes)),
+            ..InputFile::new(name, text.as_bytes())
+        });
         let source = RunSource::snapshot(files.collect(), 7).prepared().unwrap();
         let world = source.world().unwrap_or_else(|error| panic!("{}: {error}", self.title));
         Opened { live: Arc::clone(source.live().unwrap()), world, source }

@@ -188,7 +188,7 @@ fn the_moves_decide_the_score_whatever_digest_is_stored() {
 
 #[test]
 fn two_hundred_hand_ins_need_one_replay_for_each_distinct_run() {
-    let lab = Arc::new(Lab::read(&LAB).unwrap());
+    let lab = Arc::new(Lab::read(LAB).unwrap());
     let replay =
         |path: &str| Transcript::replay(Arc::clone(&lab), &read_moves(&moves(path)).unwrap()).unwrap();
     assert_eq!(

@@ -46,7 +46,7 @@ fn a_majority_for_an_edited_lab_decides_nothing() {
 
 #[test]
 fn only_the_wording_of_a_lab_may_differ() {
-    let id = |text: &str| fingerprint(&Lab::read(&text).unwrap());
+    let id = |text: &str| fingerprint(&Lab::read(text).unwrap());
     for (old, new) in [
         ("Why?", "Warum?"),
         ("Node <failure>", "Other"),

@@ -8,7 +8,7 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{RackId, SimDuration, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
 use switchyard_text::json;
-use switchyard_workload::{ReadOptions, read};
+use switchyard_workload::{Keep, ReadOptions, read_text};
 
 use super::activity::Activity;
 use super::board::{BoardSpec, ShownDecisions};
@@ -373,9 +373,14 @@ pub(super) fn check_source(source: &RunSource) -> Result<(), String> {
     }
     match (&source.scenario.workload, &source.jobs) {
         // Parse strictly here, because the page would skip damaged rows.
-        (_, JobSource::File(file)) => {
-            read(JOBS_FILE, &file.bytes, &ReadOptions::default()).map(drop).map_err(|error| error.to_string())
-        }
+        (_, JobSource::File(file)) => read_text(
+            JOBS_FILE,
+            &String::from_utf8_lossy(&file.bytes),
+            &ReadOptions::default(),
+            Keep::Nothing,
+        )
+        .map(drop)
+        .map_err(|error| error.to_string()),
         (WorkloadSource::Trace { .. }, _) => {
             Err("scenario: a lab can't refer to a trace file; put the lines of the trace in \"jobs\""
                 .to_owned())

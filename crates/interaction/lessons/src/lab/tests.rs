@@ -259,8 +259,8 @@ fn the_documentation_lists_every_variable() {
 #[test]
 fn errors_give_a_location_and_a_fix() {
     let play = |text: &str| {
-        assert_eq!(switchyard_workload::classify("", &text), Ok(switchyard_workload::FileKind::Lab));
-        let mut player = Player::new(Arc::new(Lab::read(&text)?), None)?;
+        assert_eq!(switchyard_workload::classify("", text), Ok(switchyard_workload::FileKind::Lab));
+        let mut player = Player::new(Arc::new(Lab::read(text)?), None)?;
         [LabIntent::Answer(0), LabIntent::Press(0), LabIntent::Next, LabIntent::Next, LabIntent::Answer(1)]
             .iter()
             .try_for_each(|intent| player.press(intent))?;

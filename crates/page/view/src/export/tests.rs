@@ -53,9 +53,13 @@ fn the_exported_files_give_the_same_digest() {
         let export = Export::of(&source.clone().prepared().unwrap(), &world);
         let scenario = Scenario::from_json(&text(&export, File::Scenario)).unwrap();
         let jobs = || {
-            read(&export.name(File::Jobs), text(&export, File::Jobs).as_bytes(), &ReadOptions::default())
-                .unwrap()
-                .0
+            // On the page, a worker writes the jobs of a dropped file.
+            let jobs = if source.needs_readers() {
+                export.source.jobs_file().unwrap()
+            } else {
+                text(&export, File::Jobs)
+            };
+            read(&export.name(File::Jobs), jobs.as_bytes(), &ReadOptions::default()).unwrap().0
         };
         let (mut again, _) = World::from_scenario(&scenario, export.has_jobs_file().then(jobs)).unwrap();
         assert_eq!(again.environment(), world.environment());

@@ -176,10 +176,7 @@ fn after_a_refusal_the_visitor_is_offered_the_earlier_trace_and_a_script_is_not(
     let mut import = of(&[JOBS, NOTES]);
     assert!(import.is_on_offer() && standings(&import) == [Used, Refused]);
     let (news, _) = add(&mut import, &[("b.csv", "foo,bar,baz\n1,2,3\n")]);
-    assert!(
-        news.contains("rename the columns") && news.contains("foo,bar,baz") && !news.contains("--"),
-        "{news}"
-    );
+    assert!(news.contains("rename them") && news.contains("foo,bar,baz") && !news.contains("--"), "{news}");
     assert!(!import.is_on_offer() && import.view.offers.len() == 2);
 }
 
@@ -324,7 +321,7 @@ fn a_refusal_gives_a_remedy_that_works_on_the_page() {
     for (text, remedy) in [
         ("submit,procs,user\n0,1,ann\n", "rename the matching column"),
         ("1|ann|2024-01-01T00:00:00|00:10:00\n", "add a header line (JobID"),
-        (r#"{"comment": "ours", "associations": []}"#, "make sure its first key"),
+        (r#"{"comment": "ours", "associations": []}"#, "unknown field `comment`"),
     ] {
         let (news, _) = add(&mut of(&[JOBS]), &[("other.txt", text)]);
         assert!(news.contains(remedy), "{news}");

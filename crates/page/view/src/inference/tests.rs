@@ -199,7 +199,7 @@ fn scaling_down_is_not_a_cancellation_or_the_end_of_the_run() {
 #[test]
 fn an_edited_service_stays_in_the_plan_that_links_are_made_from() {
     let source = RunSource::planned(&ClusterPlan::inference(), &PlanFiles::default()).unwrap();
-    let csv = |text: &str| Demand::read("demand.csv", &text).unwrap();
+    let csv = |text: &str| Demand::read("demand.csv", text).unwrap();
     let early = source.with_service_edit("chat:early=45min").unwrap();
     let (dropped, news) = early.with_demand("demand.csv", &csv("time,requests\n0,100\n3600,400\n")).unwrap();
     assert!(news.contains("400 requests, which needs 20 replicas."), "{news}");

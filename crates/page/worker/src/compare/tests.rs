@@ -238,7 +238,10 @@ fn a_dump_is_replayed_from_its_first_pod() {
                    "containerStatuses": [{"state": {"terminated": {"finishedAt": "2026-01-05T09:00:00Z"}}}]}}"#;
     let [a, b] = ["a", "b"].map(|name| pod.replace("NAME", name));
     let dump = format!(r#"{{"apiVersion": "v1", "kind": "List", "items": [{node}, {a}, {b}]}}"#);
-    let source = RunSource::snapshot(vec![InputFile::new("c.json", dump.as_bytes())], 0);
+    let source = RunSource::snapshot(
+        vec![InputFile { is_dump: true, ..InputFile::new("c.json", dump.as_bytes()) }],
+        0,
+    );
     let results = results(&after(&source, &[TogglePolicy("first-fit-fifo".into()), Run]));
     assert_eq!(results.tables[0].rows.last().unwrap()[..2], ["first-fit-fifo", "1800.0"]);
     let line = command::line(&Subject::of(&source), &Plan::clamped("fcfs,K0", "as-given", 1));

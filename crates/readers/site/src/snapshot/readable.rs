@@ -33,7 +33,7 @@ pub(super) fn rows<'a>(input: &'a Input, assumptions: &mut Assumptions) -> Resul
     }
     let Some((_, first)) = unreadable.first() else { return Ok(rows) };
     // Pods are checked when their records are made.
-    if unreadable.len() - without_nodes > rows.len() + without_nodes || input.kubernetes {
+    if rows.is_empty() || unreadable.len() - without_nodes > rows.len() + without_nodes || input.kubernetes {
         return Err(first.clone());
     }
     let sentence = match unreadable.len() {

@@ -4,14 +4,11 @@
 //! gap, so December comes before January. A first line such as `year=2026` gives the year of the earliest date. Without
 //! it, February has 29 days only if a date falls on the 29th, and dates in all twelve months are an error.
 
+use switchyard_model::calendar::{date_of, days_to};
+
 use super::date::LEAP_YEAR;
-use crate::stamp;
 
 const DAY: f64 = super::duration::DAY;
-/// The days before each month of a leap year.
-const DAYS_BEFORE: [u16; 12] = [0, 31, 60, 91, 121, 152, 182, 213, 244, 274, 305, 335];
-/// The Unix time at which [`LEAP_YEAR`] begins.
-const NEW_YEAR: f64 = 1_704_067_200.0;
 const FEBRUARY: usize = 1;
 
 /// The months in which a file has dates without a year.
@@ -23,9 +20,8 @@ pub(super) struct Months {
 
 /// The month, from 0, and the seconds into it, of a Unix time in [`LEAP_YEAR`].
 fn month_of(at: f64) -> (usize, f64) {
-    let start = |month: usize| NEW_YEAR + f64::from(DAYS_BEFORE[month]) * DAY;
-    let month = (0..12).rfind(|&month| start(month) <= at).unwrap_or(0);
-    (month, at - start(month))
+    let (_, month, day) = date_of((at / DAY) as i64);
+    (month as usize - 1, (day - 1) as f64 * DAY + at % DAY)
 }
 
 impl Months {
@@ -52,6 +48,6 @@ impl Months {
         let of_february = if self.has_leap_day { LEAP_YEAR } else { LEAP_YEAR - 1 };
         let (month, secs) = month_of(at);
         let year = first_year.unwrap_or(of_february - years_later(FEBRUARY)) + years_later(month);
-        Some(stamp(&format!("{year}-{}-1T0:0:0", month + 1))?.as_secs_f64() + secs)
+        Some(days_to(year.into(), month as i64 + 1, 1)? as f64 * DAY + secs)
     }
 }

@@ -175,7 +175,11 @@ pub fn classify(name: &str, text: &str) -> Result<FileKind, ReadError> {
         None => by_name(name, head).or_else(|| cluster_file(head)),
     });
     let known = known.or_else(|| Demand::recognizes(head).then_some(FileKind::Demand));
-    known.map_or_else(|| detect::format_of(name, head).map(FileKind::Jobs), Ok)
+    match known.map_or_else(|| detect::format_of(name, head).map(FileKind::Jobs), Ok) {
+        // An included file may have nothing but comments.
+        Err(_) if name.ends_with(".conf") => Ok(FileKind::SlurmConf),
+        kind => kind,
+    }
 }
 
 /// Like [`classify`], for a file that isn't decoded yet.
@@ -214,7 +218,7 @@ fn snapshot(head: &str) -> Option<FileKind> {
     })
 }
 
-/// A file that ends in `.conf` is one of Slurm's, even if it has only comments or `Include` lines.
+/// Slurm's files are recognized by their usual names, even if they have only comments or `Include` lines.
 fn by_name(name: &str, head: &str) -> Option<FileKind> {
     let stem = name.rsplit(['/', '\\']).next()?.strip_suffix(".conf")?;
     Some(match beside_slurm_conf(head) {
@@ -222,7 +226,7 @@ fn by_name(name: &str, head: &str) -> Option<FileKind> {
         Some(kind) => kind,
         None if stem.ends_with("gres") => FileKind::GresConf,
         None if stem.ends_with("topology") => FileKind::TopologyConf,
-        None => FileKind::SlurmConf,
+        None => return None,
     })
 }
 

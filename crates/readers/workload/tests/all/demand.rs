@@ -9,7 +9,7 @@ const HALF_DAYS: &str = "0s:100/12h:400";
 
 fn applied(text: &str) -> Result<(Service, String), String> {
     let mut service: Service = "chat:gpus=1,capacity=100,demand=0h:1".parse().unwrap();
-    let demand = Demand::read("demand.csv", &text).map_err(|error| error.to_string())?;
+    let demand = Demand::read("demand.csv", text).map_err(|error| error.to_string())?;
     let summary = demand.apply_to(&mut service).map_err(|error| error.to_string())?;
     Ok((service, [demand.notes(), &[summary]].concat().join(" ")))
 }

@@ -64,7 +64,7 @@ matlab|2026-03-01T10:00:00|2026-03-01T12:00:00||license/matlab=4|ANY_NODES
     let default = "Cluster|Name|TRES|TimeStart|TimeEnd|UnusedWall
 hill|maint|cpu=2048,mem=100000M,node=3,billing=2048|2026-03-01T10:00:00|2026-03-01T12:00:00|7200.000000";
     for text in [chosen, default, &fixed_width(default, &[10, 15, 30, 19, 19, 13])] {
-        let file = Downtime::read("t.txt", &text).unwrap();
+        let file = Downtime::read("t.txt", text).unwrap();
         assert_eq!(
             (file.table, &*file.periods[0].name, file.periods[0].cpus),
             (Table::Reservations, "maint", 2048)

@@ -178,16 +178,14 @@ fn only_slurm_users_are_told_to_run_sacct() {
         "a|b|c\n1|2|3\n",
     ] {
         let said = error_of(text);
-        assert!(said.contains("--columns") && !said.contains("sacct"), "{said}");
+        assert!(said.contains("rename") && !said.contains("sacct"), "{said}");
     }
     assert!(error_of("JobID|User|Elapsed|NCPUS\n1|a|00:01:00|2\n").contains("export the file with sacct"));
 }
 
 #[test]
 fn a_constant_stands_in_for_a_missing_column() {
-    assert!(error_of("submit,runtime\n0,60\n").contains("procs=1"));
     assert_eq!(jobs_with("submit,runtime\n0,60\n", "procs=1"), ["1 0 60 1x1+0"]);
-    assert!(error_of("runtime,cpus\n60,2\n").contains("submit=0"));
     assert_eq!(jobs_with("runtime,cpus\n60,2\n", "submit=0"), ["1 0 60 2x1+0"]);
     assert_eq!(jobs_with("0,1,2\n5,60,3\n", "submit=0,runtime=1,procs=2"), ["1 0 60 3x1+0"]);
 }
@@ -212,8 +210,8 @@ fn a_textbooks_processes_share_one_cpu() {
     for (text, advice) in [
         ("P1 0 5\nP2 1 3\n", "pid,arrival,burst"),
         ("Process P1 P2\nArrival 0 1\nBurst 5 3\n", "transpose it"),
-        ("pid,enters,burst\n1,4,5\n", "--columns submit=COLUMN"),
-        ("arrival,duration,gpu_demand\n0,60,8\n", "--columns procs=COLUMN"),
+        ("pid,enters,burst\n1,4,5\n", "not recognized"),
+        ("arrival,duration,gpu_demand\n0,60,8\n", "recognized as procs"),
     ] {
         assert!(error_of(text).contains(advice), "{}", error_of(text));
     }

@@ -9,7 +9,7 @@ const FIRST_SUBMIT: SimTime = SimTime::from_secs(1_773_100_800);
 /// The node of each fault, and the hours at which it starts and ends.
 fn hours(text: &str, first_submit: SimTime) -> Result<Vec<[u64; 3]>, String> {
     let fleet = FleetSpec::uniform("lab", 4, Resources::cpus(8)).build().unwrap();
-    let read = fault_trace::read("faults.csv", &text, &fleet, first_submit);
+    let read = fault_trace::read("faults.csv", text, &fleet, first_submit);
     let hour = |at: SimTime| at.as_micros() / 3_600_000_000;
     let (faults, _) = read.map_err(|error| error.to_string())?;
     Ok(faults.iter().map(|fault| [fault.node.0.into(), hour(fault.start), hour(fault.end)]).collect())

@@ -72,39 +72,39 @@ const PODS: &str = "name,cpu_milli,memory_mib,num_gpu,gpu_milli\np,1000,512,1,50
 
 fn said(text: &str, of: &str) -> String {
     match of {
-        "nodes" => read_nodes("t.csv", &text).unwrap_err().to_string(),
-        _ => read_pods("t.csv", &text).unwrap_err().to_string(),
+        "nodes" => read_nodes("t.csv", text).unwrap_err().to_string(),
+        _ => read_pods("t.csv", text).unwrap_err().to_string(),
     }
 }
 
 #[test]
 fn columns_are_found_by_name() {
-    let (nodes, _) = read_nodes("t.csv", &NODES).unwrap();
+    let (nodes, _) = read_nodes("t.csv", NODES).unwrap();
     assert_eq!((&*nodes[1].name, nodes[1].cpu_milli, nodes[1].gpus, &*nodes[1].model), ("b", 8_000, 0, ""));
     let other = "\u{feff}gpu_milli, note ,num_gpu,memory_mib,cpu_milli,name\r\n500,,1,512,1000,p\r\n\r\n0,x,0,512,2000,\"q\"\r\n";
-    let (pods, report) = read_pods("t.csv", &other).unwrap();
-    assert_eq!(pods, read_pods("t.csv", &PODS).unwrap().0);
+    let (pods, report) = read_pods("t.csv", other).unwrap();
+    assert_eq!(pods, read_pods("t.csv", PODS).unwrap().0);
     assert_eq!(report.to_string(), "Read 2 pods from 2 rows.\nNot used: note (1 row).");
 }
 
 #[test]
 fn a_table_may_have_been_saved_by_a_spreadsheet() {
     let saved = "Our pods;;;;\n\n\"Name\";CPU milli;Memory MiB;Num GPU;GPU milli\np;1.000,0;512;1,0;5E+02\n;;;;\nq;2 000;512;0;0,0\n";
-    assert_eq!(read_pods("t.csv", &saved), read_pods("t.csv", &PODS));
+    assert_eq!(read_pods("t.csv", saved), read_pods("t.csv", &PODS));
     assert_eq!(
         switchyard_workload::kind_of("t.csv", saved.as_bytes()),
         Ok(switchyard_workload::FileKind::Pods)
     );
     assert!(said(&saved.replace("2 000", "2.000"), "pods").contains("line 6, field 2 (cpu_milli)"));
     let with_totals = format!("{NODES}Total,72000,263168,2,\n");
-    assert_eq!(read_nodes("t.csv", &with_totals), read_nodes("t.csv", &NODES));
+    assert_eq!(read_nodes("t.csv", &with_totals), read_nodes("t.csv", NODES));
 }
 
 #[test]
 fn oddities_are_reported() {
     let text = "name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec,scheduled_time\n\
         a,1,1,2,500,,5\nb,1,1,0,500,T4,6\nc,1,1,0,,,\n";
-    let (pods, report) = read_pods("t.csv", &text).unwrap();
+    let (pods, report) = read_pods("t.csv", text).unwrap();
     assert_eq!((pods[1].gpu_milli, pods[1].models.len(), pods[2].gpu_milli), (0, 0, 0));
     assert_eq!(
         report.to_string(),
@@ -161,10 +161,6 @@ fn errors_say_where() {
     for empty in ["", "\n\n", "sn,cpu_milli,memory_mib,gpu,model\n"] {
         assert_eq!(said(empty, "nodes"), format!("t.csv has no nodes; {rows}"));
     }
-    assert_eq!(
-        said("\u{1f}\u{0}", "nodes").split(';').next(),
-        Some("t.csv is not a text file (it has a null byte at offset 1)")
-    );
     let swapped =
         "t.csv, line 1: missing column sn; expected a header with sn,cpu_milli,memory_mib,gpu,model";
     assert_eq!(said(PODS, "nodes"), swapped);

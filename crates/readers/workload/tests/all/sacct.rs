@@ -182,7 +182,7 @@ fn texts_with_separators_and_line_breaks_are_repaired_where_that_is_clear() {
 #[test]
 fn without_a_header_the_columns_are_named() {
     let bare = [GOOD, &row(&[])].concat();
-    insta::assert_snapshot!(error_of(&bare), @"test, line 1: there is no header, and the order of the 16 columns is unknown; list the columns in order (JobID,Submit,...), or export the file with sacct --parsable2 and without --noheader");
+    insta::assert_snapshot!(error_of(&bare), @"test, line 1: there is no header, and the order of the 16 columns is unknown; add a header line (JobID|Submit|...), or export the file with sacct --parsable2 and without --noheader");
     let named = columns(&HEADER.trim().replace('|', ",").replace("JobName", "jobname%40"));
     let (workload, report) = read("test", bare.as_bytes(), &named).unwrap();
     assert_eq!((workload.jobs.len(), report.rows), (2, 2));

@@ -367,7 +367,7 @@ fn other_kinds_of_file_are_named() {
         ("{\"jobs\": [{\"subtime\": 0, \"req_ops\": 5}]}", "an IRMaSim workload"),
         ("{\"partitions\": [{\"name\": \"a\"}]}", "a site file"),
         ("ClusterName=a\nNodeName=n[1-2] CPUs=4\n", "a slurm.conf file"),
-        ("   7  COMPLETED 2026-01-05T08:00:00 00:10:00 4\n", "sacct output without --parsable2"),
+        ("   7  COMPLETED 2026-01-05T08:00:00 00:10:00 4\n", "sacct or squeue output without a header"),
     ] {
         assert_has(&error_of(text), &format!("test is {kind}"));
     }

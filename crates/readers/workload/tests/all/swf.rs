@@ -116,11 +116,9 @@ fn errors_give_the_line_field_and_expected_and_found_values() {
 
 #[test]
 fn other_files_are_rejected_with_a_message() {
-    assert!(error_of("").starts_with("test is empty; expected jobs"));
+    assert!(error_of("").starts_with("test is empty"));
     assert!(error_of(" \n\t\n").starts_with("test is empty"));
-    assert!(
-        error_of("AB\u{3}\u{4}\0\0").starts_with("test is not a text file (it has a null byte at offset 4")
-    );
+    assert!(error_of("AB\u{3}\u{4}\0\0").starts_with("test, line 1: found a null byte"));
     let gzip = read("kth.gz", b"\x1f\x8b\x08rest", &ReadOptions::default()).unwrap_err();
     assert!(gzip.to_string().starts_with("kth.gz can't be decompressed (gzip): "), "{gzip}");
     let bzip2 = read("kth.bz2", b"BZh9rest", &ReadOptions::default()).unwrap_err();
@@ -143,7 +141,11 @@ fn invalid_utf8_is_replaced_and_reported() {
     bytes.extend_from_slice(GOOD.as_bytes());
     let (_, report) = read("test", &bytes, &ReadOptions::default()).unwrap();
     assert_eq!(report.changed.count(ChangeKind::NotUtf8), 1);
-    assert!(report.to_string().contains("1 line: invalid UTF-8; read as Windows-1252 (line 1)."));
+    assert!(
+        report
+            .to_string()
+            .contains("1 line: invalid UTF-8 was replaced with \u{fffd}; save the file as UTF-8 (line 1).")
+    );
 }
 
 #[test]

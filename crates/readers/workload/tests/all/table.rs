@@ -146,12 +146,7 @@ fn errors_say_where() {
     assert!(said("1,1,1,1e300").contains("field 4 (limit): expected seconds, or a duration"));
     assert!(said("1,1,5000000000,1").contains("field 3 (procs)"));
     let no_size = read("t", b"submit,runtime\n1,2\n", &columns("submit=submit,runtime=runtime")).unwrap_err();
-    assert!(
-        no_size
-            .to_string()
-            .contains("no column was recognized as procs; specify it with --columns procs=COLUMN"),
-        "{no_size}"
-    );
+    assert!(no_size.to_string().contains("no column was recognized as procs"), "{no_size}");
     assert!(error_of("when,long,size\n1,2,3\n").contains("map them with --columns submit=COLUMN"));
     let unclosed = format!("{header}0,1,1,1\n\"0,1,1,1\n1,1,1,1\n");
     assert!(

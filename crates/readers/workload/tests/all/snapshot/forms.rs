@@ -159,7 +159,7 @@ fn traces_and_configuration_files_are_not_snapshot_parts() {
     }
     assert_eq!(part_of("No jobs in the system\n"), Some(Part::Queue));
     for name in ["jobs.txt", "nodes.txt", "squeue_all.txt", "sinfo.json"] {
-        assert!(kind_of(name, file(name).as_bytes()).unwrap_err().to_string().contains("switchyard now"));
+        assert!(kind_of(name, file(name).as_bytes()).unwrap().snapshot_part().is_some(), "{name}");
     }
 }
 
