@@ -47,11 +47,13 @@ pub fn named(name: &Path, session: &Session) -> Result<FleetSpec, Error> {
         );
     }
     let (file, text) = (open::name_of(name), session.text_of(name)?);
-    let ends_in = |ending| name.extension().is_some_and(|own| own.eq_ignore_ascii_case(ending));
-    if classify(&file, &text) == Ok(FileKind::FleetYaml) || ends_in("yaml") || ends_in("yml") {
-        return Ok(read_fleet_yaml(&file, &text)?);
-    }
-    open::json_in(&file, &text)
+    // A file with a mistake may not be recognized, but it still needs the right reader's error.
+    let is_yaml = classify(&file, &text) == Ok(FileKind::FleetYaml)
+        || name.extension().is_some_and(|own| own == "yaml" || own == "yml");
+    open::parse_as(&file, &text, &[FileKind::FleetYaml, FileKind::FleetJson], || match is_yaml {
+        true => Ok(read_fleet_yaml(&file, &text)?),
+        false => open::json_in(&file, &text),
+    })
 }
 
 /// The number of CPUs that the workload declares, or else the number estimated from its jobs.

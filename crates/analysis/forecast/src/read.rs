@@ -68,10 +68,11 @@ impl LiveCluster {
             if let Some(problem) = others.iter().find_map(|file| why_no_snapshot(file)) {
                 return Err(problem);
             }
+            let all = given.conf.iter().map(|conf| conf.name.to_string()).chain(names);
             return Err(ForecastError(format!(
                 "no snapshot found in {}; provide the output of the snapshot script, or of `squeue --json` \
-                 and `scontrol show node`",
-                names.join(", ")
+                 and `scontrol show node`, and keep the header of any table",
+                all.collect::<Vec<_>>().join(", ")
             )));
         };
         let mut site_files = others.iter().map(|file| (&*file.name, &*file.text)).collect::<Vec<_>>();
@@ -202,11 +203,17 @@ fn drop_unmatched_selectors(jobs: &mut [Job], fleet: &Fleet) {
 fn why_no_snapshot(Document { name, text, kind }: &Document) -> Option<ForecastError> {
     if let Err(error @ (ReadError::OtherKind { .. } | ReadError::Empty { .. })) = kind {
         return Some(ForecastError(format!("no snapshot found: {error}")));
+    } else if let Ok(
+        kind @ (FileKind::Scenario | FileKind::Lab | FileKind::Incident | FileKind::Submission),
+    ) = kind
+    {
+        return Some(ForecastError(format!("no snapshot found: {}", kind.misplaced(name))));
     }
-    let (number, line) = (1..).zip(text.lines()).find(|(_, line)| line.contains("JOBID"))?;
+    let (number, line) =
+        (1..).zip(text.lines()).find(|(_, line)| line.contains("JOBID") || line.contains("jobid"))?;
     let found = line.split_whitespace().collect::<Vec<_>>().join(" ").replace(char::is_control, "");
     Some(ForecastError(format!(
-        "no snapshot found in {name}: the header on line {number} needs JOBID and either ST or STATE, as in \
+        "no snapshot found in {name}: the header on line {number} needs JOBID and either ST or STATE, in capitals, as in \
          `squeue --long`; found \"{found:.120}\""
     )))
 }

@@ -38,18 +38,8 @@ pub(crate) fn excerpt(value: impl Display) -> String {
     text.char_indices().nth(40).map_or_else(|| text.clone(), |(end, _)| format!("{}...", &text[..end]))
 }
 
-/// Parses JSON text. `NaN` and `1e999` are syntax errors, so the message names the key before the error.
 pub(crate) fn parse_json(text: &str) -> Result<Value, String> {
-    serde_json::from_str(text).map_err(|error| {
-        let lines: usize =
-            text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
-        let before = String::from_utf8_lossy(&text.as_bytes()[..text.len().min(lines + error.column())]);
-        let key = before.rsplit_once(':').and_then(|(start, _)| start.trim_end().strip_suffix('"'));
-        match key.and_then(|key| key.rsplit_once('"')) {
-            Some((_, key)) => format!("{error}, after the key \"{}\"", excerpt(key)),
-            None => error.to_string(),
-        }
-    })
+    serde_json::from_str(text).map_err(|error| error.to_string())
 }
 
 /// A value and the path that leads to it. A missing key reads as `null`.

@@ -69,9 +69,10 @@ pub(crate) fn run(args: &InspectArgs) -> Result<Exit, Failure> {
     let session = crate::session::new();
     let mut file = session.open(&args.file)?;
     let page = match file.kind {
-        _ if args.hardware.is_given() || file.kind == Ok(FileKind::Hardware) => {
-            args.hardware.page(&hardware::read(&name, &session.rest_of(&mut file.source)?)?, args.json)?
-        }
+        _ if args.hardware.is_given() || file.kind == Ok(FileKind::Hardware) => args.hardware.page(
+            &switchyard_inputs::open::hardware_in(&name, &session.rest_of(&mut file.source)?)?,
+            args.json,
+        )?,
         Ok(FileKind::Snapshot(Part::Kubernetes)) if args.format.from.is_none() => {
             let page = dump::page(&mut file.source, args.json)?;
             session.report_invalid_bytes(&file.source);

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use switchyard_workload::FileKind;
+use switchyard_workload::{FileKind, Format};
 
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
@@ -58,11 +58,14 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
     };
     let session = crate::session::new();
     let mut file = session.open(path)?;
-    if !args.lesson.is_asked_for() && file.kind != Ok(FileKind::Lab) {
-        return Err(Failure::in_file(
-            file.name(),
-            "it is neither a lab nor a submission. To compare schedulers on jobs or pods, use `switchyard compare`. A table of results is plain CSV, which any spreadsheet opens".to_owned(),
-        ));
+    match file.kind {
+        // Any unknown JSON object is tried as a Batsim workload.
+        Ok(FileKind::Lab | FileKind::Jobs(Format::Batsim)) => {}
+        Ok(FileKind::Jobs(_) | FileKind::Pods | FileKind::Snapshot(_)) | Err(_) => {
+            let problem = "it is neither a lab nor a submission. To compare schedulers on jobs or pods, use `switchyard compare`";
+            return Err(Failure::in_file(file.name(), problem.to_owned()));
+        }
+        Ok(other) => return Err(other.misplaced(file.name()).into()),
     }
     let text = session.rest_of(&mut file.source)?;
     lesson::run(&args.lesson, file.name(), &text)

@@ -11,7 +11,7 @@ use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{Policy, ReplayError, Waiting};
 use switchyard_settings::duration;
 use switchyard_sim::{Op, Scenario, ScenarioError, WorkloadSource, World};
-use switchyard_workload::{FileKind, Format, classify};
+use switchyard_workload::FileKind;
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -83,11 +83,9 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let file = open::name_of(path);
     let text = if args.example { builtin::SCENARIO.text.to_owned() } else { open::data_of(path)? };
     let refused = |source: ScenarioError| Failure::invalid(path, &source);
-    let mut scenario = Scenario::from_json(&text).map_err(|error| match classify(&file, &text) {
-        // Any unknown JSON object is tried as a Batsim workload.
-        Ok(FileKind::Scenario | FileKind::Jobs(Format::Batsim)) | Err(_) => refused(error),
-        Ok(other) => other.misplaced(&file).into(),
-    })?;
+    let parse =
+        || Scenario::from_json(&text).map_err(|error| switchyard_inputs::Error::invalid(path, &error));
+    let mut scenario = switchyard_inputs::open::parse_as(&file, &text, &[FileKind::Scenario], parse)?;
     if let Some((1, problem)) = switchyard_sim::ambiguous_node(&text) {
         show::say(&format!("{file}: {problem}. A version 1 file has the second meaning."));
     }

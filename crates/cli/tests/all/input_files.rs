@@ -54,7 +54,7 @@ fn squeue_rows_need_no_header() {
     let standard = "63 main plot chen PD 0:00 1 (Resources)\n61 main train maria R 2:00:00 1 n1\n";
     let custom =
         "$ squeue -h -o '%i %P %u %T %R'\n63 main chen PENDING (Resources)\n61 main maria RUNNING n1\n";
-    for paste in [standard, custom] {
+    for paste in [standard, custom, &format!("Why is my job stuck?\n```\n{standard}```\n")] {
         let path = file("bare_rows.txt", paste);
         assert!(answer(&[&path], "63").contains("Resources"), "{paste}");
         assert!(switchyard(&["inspect", &path]).err.contains("is a job queue"), "{paste}");
@@ -90,6 +90,25 @@ fn invalid_bytes_are_reported_in_every_kind_of_file() {
         let said = switchyard(&[command, &saved("latin_1.txt", bytes)]);
         let all = (said.out + &said.err).split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(said.code == 0 && all.contains("invalid UTF-8") && all.contains("line 2"), "{all}");
+    }
+}
+
+#[test]
+fn a_damaged_unit_or_number_is_refused_with_its_cause() {
+    for bytes in [&b"submit,runtime (\xb5s),procs\n0,500000,1\n"[..], b"submit;runtime;procs\n0;3\xa0600;1\n"]
+    {
+        let said = switchyard(&["inspect", &saved("damaged_unit.csv", bytes)]);
+        assert!(said.code == 3 && said.err.contains("as UTF-8"), "{}", said.err);
+    }
+}
+
+#[test]
+fn an_option_says_what_kind_of_file_it_got() {
+    let (jobs, lab) =
+        (file("kind_jobs.csv", "submit,runtime,cpus\n0,1,1\n"), file("kind_lab.json", "{\"lab\": 1}"));
+    for option in ["--fleet", "--site", "--hardware", "--slurm-conf"] {
+        let error = switchyard(&["replay", &jobs, option, &lab]).err;
+        assert!(error.contains("is a lab"), "{option}: {error}");
     }
 }
 

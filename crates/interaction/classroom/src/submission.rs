@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use switchyard_inputs::input_file::checksum;
 use switchyard_link::{LinkError, pack, unpack};
-use switchyard_text::{InvalidLines, text_of};
+use switchyard_text::{InvalidLines, ReadError, text_of};
 use switchyard_workload::{FileKind, SUBMISSION_PAGE_MARK, classify};
 
 use crate::assignment::{MOST_LABS, VERSION, check_name, first_version, is_first_version};
@@ -76,7 +76,7 @@ pub struct Solution {
 pub(crate) fn check_utf8(noun: &str, text: &str) -> Result<(), String> {
     InvalidLines::of(text).map_or(Ok(()), |lines| {
         Err(format!(
-            "Line {} of the {noun} isn't valid UTF-8, so names may be wrong. Save the {noun} as UTF-8.",
+            "Line {} of the {noun} has a damaged character, so a name may be wrong. Save the original as UTF-8.",
             lines.first
         ))
     })
@@ -137,9 +137,13 @@ impl HandIn {
                 MOST_BYTES >> 20
             ));
         }
-        let text =
-            text_of("the file", bytes).ok().filter(|text| classify("", text) == Ok(FileKind::Submission));
-        let text = text.ok_or("This file isn't a submission, or isn't saved as UTF-8.")?;
+        let text = match text_of("The file", bytes) {
+            Ok(text) if classify("", &text) == Ok(FileKind::Submission) => text,
+            Ok(_) | Err(ReadError::OtherKind { .. }) => {
+                return Err("This file isn't a submission.".to_owned());
+            }
+            Err(error) => return Err(format!("{error}.")),
+        };
         let is_intact = text
             .split_once(CHECKSUM)
             .is_some_and(|(page, rest)| rest.trim_end() == format!("{:08x} -->", checksum(page.as_bytes())));

@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
+use switchyard_site::snapshot::Part;
+use switchyard_workload::FileKind;
 
 use crate::input_file::base_name;
 use crate::options::SlurmArgs;
@@ -12,7 +14,13 @@ use crate::{Error, Session, open, site_files};
 /// Reads the Slurm configuration named in `args`, if any, and reports its unused settings.
 pub fn read(args: &SlurmArgs, session: &mut Session) -> Result<Option<SlurmConf>, Error> {
     let Some(path) = &args.slurm_conf else { return Ok(None) };
-    let conf = of_text(path, &session.text_of(path)?, args, session)?;
+    let text = session.text_of(path)?;
+    let wanted = [
+        FileKind::SlurmConf,
+        FileKind::PrintedConf(Part::Configuration),
+        FileKind::PrintedConf(Part::Partitions),
+    ];
+    let conf = open::parse_as(&open::name_of(path), &text, &wanted, || of_text(path, &text, args, session))?;
     for note in conf.notes() {
         session.say(note.to_string());
     }

@@ -24,7 +24,7 @@ pub enum Error {
     #[error("{source}; fix the row, or use --skip-damaged to skip malformed rows")]
     Row { source: ReadError },
     #[error("{source}. You can also {option}")]
-    Layout { source: ReadError, option: String },
+    Layout { source: Box<ReadError>, option: String },
     #[error("{source}; most rows are malformed, so {remedy}")]
     MostRows { source: ReadError, remedy: &'static str },
     #[error("{file}: expected a JSON object starting with {{, found \"{found}\"")]

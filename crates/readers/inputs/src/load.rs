@@ -78,7 +78,8 @@ pub(crate) fn warn_of_dropped_jobs(name: &str, report: &Report, session: &Sessio
 pub fn read(file: Opened<'_>, format: &FormatArgs, keep: Keep) -> Result<(Workload, Report), Error> {
     let (head, options) = (file.source.head().to_owned(), format.options());
     file.read_jobs(&options, keep).map_err(|source| match source {
-        _ if let Some(option) = option_for(&source) => Error::Layout { source, option },
+        _ if let Some(option) = option_for(&source) => Error::Layout { source: Box::new(source), option },
+        ReadError::Field { ref found, .. } if found.contains(char::REPLACEMENT_CHARACTER) => source.into(),
         _ if source.damaged_line().is_none() => source.into(),
         _ if can_skip_damage(&head, &options) => Error::Row { source },
         ReadError::FieldCount { .. } => Error::MostRows {

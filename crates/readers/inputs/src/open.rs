@@ -4,8 +4,9 @@ use std::ffi::OsStr;
 use std::io::Read;
 use std::path::Path;
 
+use switchyard_fabric::Hardware;
 use switchyard_text::{Source, invalid_note, json};
-use switchyard_workload::{Document, Opened};
+use switchyard_workload::{Document, FileKind, Format, Opened, classify};
 
 use crate::{Error, Session};
 
@@ -28,13 +29,13 @@ impl Session {
     /// Opens and recognizes a file that may be a trace. Parquet, xlsx and JSON records come as CSV.
     #[inline(always)]
     pub fn open(&self, path: &Path) -> Result<Opened<'static>, Error> {
-        Ok(Opened::new(self.table_source(path)?))
+        Ok(Opened::new(self.table_source(path, true)?))
     }
 
     /// Reads a table of a known kind. Parquet, xlsx and JSON records come as CSV.
     #[inline(always)]
     pub fn table_of(&self, path: &Path) -> Result<String, Error> {
-        self.rest_of(&mut self.table_source(path)?)
+        self.rest_of(&mut self.table_source(path, true)?)
     }
 
     /// Reads a data file of a known kind that isn't a table.
@@ -46,8 +47,8 @@ impl Session {
     /// Reads and recognizes a file for a forecast, which reports invalid bytes itself.
     #[inline(always)]
     pub fn document_of(&self, path: &Path) -> Result<Document, Error> {
-        let name = name_of(path);
-        Ok(Document::new(&name, Source::open(&name, self.input(path)?)?.whole()?))
+        // A list of Slurm's jobs or nodes in JSON looks like records.
+        Ok(Document::new(&name_of(path), self.table_source(path, false)?.whole()?))
     }
 
     /// Reads a configuration file.
@@ -59,10 +60,11 @@ impl Session {
         Ok(text)
     }
 
-    /// Reads and deserializes a JSON file.
+    /// Reads a site file.
     #[inline(always)]
-    pub fn json_of<T: serde::de::DeserializeOwned>(&self, path: &Path) -> Result<T, Error> {
-        json_in(&name_of(path), &self.text_of(path)?)
+    pub fn site_of(&self, path: &Path) -> Result<switchyard_model::Site, Error> {
+        let (name, text) = (name_of(path), self.text_of(path)?);
+        parse_as(&name, &text, &[FileKind::Site], || json_in(&name, &text))
     }
 
     /// Reads the rest of an open file.
@@ -78,10 +80,11 @@ impl Session {
     }
 
     #[inline(always)]
-    fn table_source(&self, path: &Path) -> Result<Source<'static>, Error> {
+    #[cfg_attr(target_family = "wasm", allow(unused_variables))]
+    fn table_source(&self, path: &Path, converts_records: bool) -> Result<Source<'static>, Error> {
         let (name, input) = (name_of(path), self.input(path)?);
         #[cfg(not(target_family = "wasm"))]
-        return crate::decode::open(&name, input, self);
+        return crate::decode::open(&name, input, converts_records, self);
         #[cfg(target_family = "wasm")]
         Ok(Source::open(&name, input)?)
     }
@@ -91,6 +94,30 @@ impl Session {
         self.check_readers()?;
         Ok(self.raw(path).map_err(|source| Error::Open { path: path.to_owned(), source })?)
     }
+}
+
+/// Parses a file that an option or a command expects to be of one kind. If that fails because it is of another kind,
+/// the error says which.
+pub fn parse_as<T>(
+    file: &str,
+    text: &str,
+    wanted: &[FileKind],
+    parse: impl FnOnce() -> Result<T, Error>,
+) -> Result<T, Error> {
+    parse().map_err(|error| match classify(file, text) {
+        // Any unknown JSON object is tried as a Batsim workload.
+        Ok(kind) if !wanted.contains(&kind) && kind != FileKind::Jobs(Format::Batsim) => {
+            kind.misplaced(file).into()
+        }
+        _ => error,
+    })
+}
+
+/// Parses a hardware file.
+pub fn hardware_in(file: &str, text: &str) -> Result<Hardware, Error> {
+    let invalid = |problem| Error::Invalid { file: file.to_owned(), problem };
+    let json = json::checked(text).map_err(|error| invalid(error.to_string()))?;
+    Hardware::from_json(&json).map_err(|error| invalid(error.to_string()))
 }
 
 /// Deserializes a JSON object. `file` is the name to use in errors.

@@ -105,7 +105,7 @@ pub fn read(
         let name = file.name().to_owned();
         match file.kind {
             Ok(DUMP) if request.queues.is_some() => {
-                with_queues.push((name, session.rest_of(&mut file.source)?))
+                with_queues.push((name, session.rest_of(&mut file.source)?));
             }
             Ok(DUMP) => {
                 dump.add(&mut file.source)?;

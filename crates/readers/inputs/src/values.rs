@@ -4,9 +4,10 @@ use std::path::Path;
 
 use switchyard_scheduler::Script;
 use switchyard_settings::{FrontEnd, RunSpec, Setting, Source, table};
-use switchyard_text::json::plain_json;
+use switchyard_text::json;
+use switchyard_workload::FileKind;
 
-use crate::{Error, Session};
+use crate::{Error, Session, open};
 
 /// The file that a value names, unless it is the name of a preset or is no file at all.
 pub fn file_named<'a>(setting: &Setting, value: &'a str, session: &Session) -> Option<&'a Path> {
@@ -37,7 +38,13 @@ pub fn parse_value<T>(
     }
     let inlined = setting.filter(|setting| setting.source == Source::TextOrFile);
     if let Some(path) = inlined.and_then(|setting| file_named(setting, value, session)) {
-        return parse(&plain_json(&session.text_of(path)?)).map_err(|problem| Error::invalid(path, &problem));
+        let text = session.text_of(path)?;
+        // A hardware or profiles file that has only its version looks like a scenario.
+        let wanted = &[FileKind::Hardware, FileKind::Scenario];
+        return open::parse_as(&open::name_of(path), &text, wanted, || {
+            let json = json::checked(&text).map_err(|error| Error::invalid(path, &error))?;
+            parse(&json).map_err(|problem| Error::invalid(path, &problem))
+        });
     }
     parse(value).map_err(|problem| {
         let hint = if inlined.is_some() { ", or use the path of a file" } else { "" };

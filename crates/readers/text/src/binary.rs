@@ -1,6 +1,6 @@
 //! Files that aren't text: what each is, and what to do with it.
 
-use crate::error::Foreign;
+use crate::error::Description;
 
 pub const SAVE: &str = "save the sheet with the jobs as CSV";
 const UNPACK: &str = "extract it and use what it contains";
@@ -8,7 +8,7 @@ pub const ORIGINAL: &str = "provide the jobs as text, either a CSV table or the 
 pub const TABLE: &str = "convert it to CSV with the columns submit, runtime (or start and end) and procs";
 
 /// Binary formats, recognized by their magic bytes.
-const BINARY: [(&[u8], Foreign); 14] = [
+const BINARY: [(&[u8], Description); 14] = [
     (b"PK\x03\x04", ("a zip archive", UNPACK)),
     (b"7z\xbc\xaf", ("a 7z archive", UNPACK)),
     (b"Rar!\x1a", ("a RAR archive", UNPACK)),
@@ -44,7 +44,7 @@ const BINARY: [(&[u8], Foreign); 14] = [
 ];
 
 /// Zip-based formats, recognized by a member's name.
-const ZIPPED: [(&str, Foreign); 4] = [
+const ZIPPED: [(&str, Description); 4] = [
     ("opendocument.spreadsheet", ("an OpenDocument spreadsheet (ods)", SAVE)),
     (
         "xl/work",
@@ -57,7 +57,7 @@ const ZIPPED: [(&str, Foreign); 4] = [
     ("word/document", ("a Word document", ORIGINAL)),
 ];
 
-pub(crate) fn kind_of(head: &[u8]) -> Option<Foreign> {
+pub(crate) fn kind_of(head: &[u8]) -> Option<Description> {
     let has_member = |name: &str| {
         head.starts_with(b"PK\x03\x04") && head.windows(name.len()).any(|part| part == name.as_bytes())
     };
@@ -72,6 +72,6 @@ pub(crate) fn kind_of(head: &[u8]) -> Option<Foreign> {
     }
 }
 
-fn binary_by_start(head: &[u8]) -> Option<Foreign> {
+fn binary_by_start(head: &[u8]) -> Option<Description> {
     BINARY.iter().find(|(start, _)| head.starts_with(start)).map(|(_, kind)| *kind)
 }

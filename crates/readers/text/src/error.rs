@@ -1,11 +1,11 @@
-//! Errors from reading a workload, each with its location, what was expected and what was found.
+//! Errors from reading a file, each with its location, what was expected and what was found.
 
 use thiserror::Error;
 
 use crate::memory::describe_limit;
 
 /// What a file is, and what to do with it.
-pub type Foreign = (&'static str, &'static str);
+pub type Description = (&'static str, &'static str);
 
 /// The first error in a file. Each message is one sentence that gives the location and a remedy.
 ///
@@ -144,7 +144,7 @@ pub enum ReadError {
         separator: char,
     },
     /// A field has an invalid value.
-    #[error("{file}, line {line}, field {number} ({name}): expected {expected}, found \"{found}\"")]
+    #[error("{file}, line {line}, field {number} ({name}): expected {expected}, found \"{found}\"{}", encoding_hint(.found))]
     Field {
         file: String,
         line: u64,
@@ -276,7 +276,7 @@ impl ReadError {
     }
 
     /// The error for a file that can't be used here.
-    pub fn other_kind(file: &str, (kind, remedy): Foreign) -> ReadError {
+    pub fn other_kind(file: &str, (kind, remedy): Description) -> ReadError {
         ReadError::OtherKind { file: file.to_owned(), kind, remedy }
     }
 
@@ -296,6 +296,14 @@ impl ReadError {
             ReadError::Field { line, .. } | ReadError::FieldCount { line, .. } => Some(*line),
             _ => None,
         }
+    }
+}
+
+fn encoding_hint(found: &str) -> String {
+    if found.contains(char::REPLACEMENT_CHARACTER) {
+        format!("; {}", crate::INVALID_UTF8)
+    } else {
+        String::new()
     }
 }
 

@@ -4,6 +4,9 @@ use std::io::{self, Read};
 
 use memchr::memchr_iter;
 
+/// What the notes about such lines say. An earlier program may have made the replacement, so the advice covers both.
+pub const INVALID_UTF8: &str = "invalid UTF-8 was replaced with \u{fffd}; save the original as UTF-8";
+
 /// The lines that had invalid bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InvalidLines {
@@ -20,10 +23,7 @@ impl InvalidLines {
 
     /// A sentence that gives the first line and the remedy.
     pub fn note(self, file: &str) -> String {
-        format!(
-            "{file}, line {}: invalid UTF-8 was replaced with \u{fffd}; save the file as UTF-8.",
-            self.first
-        )
+        format!("{file}, line {}: {INVALID_UTF8}.", self.first)
     }
 }
 

@@ -25,6 +25,12 @@ pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, JsonError> {
     parse(&plain_json(text))
 }
 
+/// Like [`plain_json`], for a reader that has its own parser. This reports syntax errors in the same words as [`read`].
+pub fn checked(text: &str) -> Result<String, JsonError> {
+    let json = plain_json(text);
+    parse::<Value>(&json).map(|_| json)
+}
+
 /// Deserializes standard JSON.
 pub fn parse<T: DeserializeOwned>(json: &str) -> Result<T, JsonError> {
     serde_json::from_str(json).map_err(|error| JsonError::new(json, &error))

@@ -14,7 +14,7 @@ mod source;
 pub mod unpack;
 
 pub use error::{ReadError, shown};
-pub use invalid::{InvalidLines, invalid_note};
+pub use invalid::{INVALID_UTF8, InvalidLines, invalid_note};
 pub use slurm_dates::stamp;
 pub use slurm_durations::{digits, duration};
 pub use source::{Source, head_of, peek, text_of};

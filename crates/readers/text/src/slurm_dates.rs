@@ -12,13 +12,24 @@ pub fn stamp(text: &str) -> Option<SimTime> {
     if (9..=11).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit()) {
         return text.parse().ok().map(SimTime::from_secs);
     }
+    if text.len() < "YYYY-MM-DDTHH:MM:SS".len() {
+        return without_padding(text);
+    }
     // The table reader handles a time without seconds, because that needs a note.
     text.as_bytes().get(16).filter(|byte| **byte == b':')?;
-    let pieces = Pieces::parse(text).ok()?;
+    // A zone's name, as in `[Europe/Paris]`, would need a database of zones.
+    let pieces = Pieces::parse(text).ok().filter(|pieces| pieces.time_zone_annotation().is_none())?;
     let ahead = pieces.to_numeric_offset().map(|offset| offset.duration_since(jiff::tz::Offset::UTC));
     let since = pieces.date().to_datetime(pieces.time()?).duration_since(EPOCH) - ahead.unwrap_or_default();
     let micros = since.as_secs() * 1_000_000 + i64::from((since.subsec_nanos() + 500) / 1000);
     u64::try_from(micros).ok().map(SimTime::from_micros)
+}
+
+/// A stamp such as `2026-1-5T9:03:00`.
+fn without_padding(text: &str) -> Option<SimTime> {
+    text.as_bytes().get(4).filter(|byte| **byte == b'-')?;
+    let date = crate::sheet::date::parse(text).filter(|date| date.has_seconds)?;
+    SimTime::from_secs_f64(date.readings[0]?)
 }
 
 #[cfg(test)]
@@ -61,6 +72,7 @@ mod tests {
             "2015-06-26T14:00:00+0200",
             "2015-06-26 06:30:00.000-05:30",
             "1435320000",
+            "2015-6-26T12:00:00",
         ] {
             assert_eq!(micros(text), noon, "{text}");
         }
@@ -69,6 +81,7 @@ mod tests {
             "1970-01-01T00:00:00+01:00",
             "2015-06-26T12:00:00+1",
             "2015-06-26T12:00:00.x",
+            "2015-06-26T12:00:00[Europe/Paris]",
             "2015-06-26T12:00:00+-100",
         ] {
             assert_eq!(micros(bad), None, "{bad}");

@@ -1,20 +1,20 @@
 //! Detects the format of a trace from its first lines.
 
 use crate::{Format, ReadOptions, kind, sacct, swf, table, unsupported};
-use switchyard_text::error::{Foreign, ReadError, shown};
+use switchyard_text::error::{Description, ReadError, shown};
 use switchyard_text::sheet::{Layout, Split, duration, heading, number};
 
-const NO_HEADER: Foreign = (
+const NO_HEADER: Description = (
     "a table without a header",
     "add a first line that names its columns in order, with the same separator, such as submit,runtime,procs or \
      pid,arrival,burst",
 );
 
-const LABELED_VALUES: Foreign = (
+const LABELED_VALUES: Description = (
     "a list of labeled values, not a table",
     "write the labels once, in a header such as pid,arrival,burst, and then one row for each job, such as P1,0,4",
 );
-const NO_SQUEUE_HEADER: Foreign = (
+const NO_SQUEUE_HEADER: Description = (
     "squeue output without its header",
     "include the header, or the line with the squeue command, and pass it to `switchyard now`",
 );
@@ -56,7 +56,7 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     }
 }
 
-fn of_json(json: &str) -> Result<Format, Foreign> {
+fn of_json(json: &str) -> Result<Format, Description> {
     let has = |member: &str| json.starts_with('{') && json.contains(&format!("\"{member}\""));
     if has("switchyard-jobs") {
         return Ok(Format::Json);
@@ -118,7 +118,7 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
     if number > 1 && head.trim_start().starts_with(';') {
         return Ok(Format::Swf); // a header above it: the reader says what is wrong with the line
     }
-    if is_row || line.split([',', ';', '\t']).count() >= 3 {
+    if is_row || Split::of_header(line).is_some_and(|split| split.cells(line).len() >= 3) {
         if starts_with_number {
             return Err(ReadError::other_kind(file, NO_HEADER));
         }
@@ -142,13 +142,13 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
 fn has_labeled_values(head: &str) -> bool {
     let is_labeled = |line: &str| {
         let parts = || line.split([':', '=']);
-        let is_pair = |(label, value): &(&str, &str)| {
-            label.trim_end().ends_with(char::is_alphabetic)
-                && value.trim_start().starts_with(char::is_numeric)
-        };
-        let key = heading::key(line);
-        parts().zip(parts().skip(1)).filter(is_pair).count() >= 2
-            && (key.contains("arriv") || key.contains("burst"))
+        let pairs = parts()
+            .zip(parts().skip(1))
+            .filter(|(_, value)| value.trim_start().starts_with(char::is_numeric));
+        let labels = Vec::from_iter(
+            pairs.filter_map(|(before, _)| before.rsplit([',', ';', '|']).next()).map(heading::key),
+        );
+        ["arriv", "burst"].iter().all(|word| labels.iter().any(|label| label.contains(word)))
     };
     head.lines().rfind(|line| !line.trim().is_empty()).is_some_and(is_labeled)
 }

@@ -198,7 +198,7 @@ impl ChangeKind {
             ChangeKind::IdNotANumber => "job ID is not a number; a number was assigned",
             ChangeKind::IdRepeated => "job ID is already in use; a new one was assigned",
             ChangeKind::OutOfOrder => "listed out of order; sorted by submit time",
-            ChangeKind::NotUtf8 => "invalid UTF-8 was replaced with \u{fffd}; save the file as UTF-8",
+            ChangeKind::NotUtf8 => switchyard_text::INVALID_UTF8,
             ChangeKind::Resized => "scaled by the ratio of the two cluster sizes",
             ChangeKind::CpusToGpus => "processors converted to GPUs",
             ChangeKind::RaisedToOne => "would scale to less than one unit; rounded up to one",

@@ -1,7 +1,7 @@
 //! Files of kinds that aren't read as jobs: what each is, and what to do with it.
 
 use switchyard_text::binary::{ORIGINAL, SAVE, TABLE};
-use switchyard_text::error::Foreign;
+use switchyard_text::error::Description;
 
 use crate::sacct::values::is_job_id;
 use switchyard_text::sheet::heading::{is_among, key};
@@ -19,17 +19,17 @@ const FROM_CONDOR: &str = "export the jobs with condor_history -af:h ClusterId O
 const RECORDS: &str =
     "if it has one object per job, convert it to CSV with switchyard convert FILE -o jobs.csv";
 
-const PBS: Foreign = (
+const PBS: Description = (
     "a PBS or Torque accounting log",
     "convert its E records to CSV with the columns qtime, start, end and ncpus",
 );
-const GRID_ENGINE: Foreign = (
+const GRID_ENGINE: Description = (
     "a Grid Engine (SGE) accounting file",
     "convert it to CSV with the columns submission_time, start_time, end_time and slots",
 );
 
 /// JSON formats, each recognized by strings that must all occur.
-const JSON: [(&[&str], Foreign); 6] = [
+const JSON: [(&[&str], Description); 6] = [
     (
         &["\"subtime\"", "\"req_ops\""],
         (
@@ -50,7 +50,7 @@ const JSON: [(&[&str], Foreign); 6] = [
     (&["\"cell_type\""], ("a Jupyter notebook", ORIGINAL)),
     (&["\"traceEvents\""], ("a Perfetto trace", ORIGINAL)),
 ];
-const TEXT: [(&[&str], Foreign); 23] = [
+const TEXT: [(&[&str], Description); 23] = [
     (&[";E;", "qtime="], PBS),
     (&[";S;", "qtime="], PBS),
     (&[";Q;", ";queue="], PBS),
@@ -79,7 +79,7 @@ const TEXT: [(&[&str], Foreign); 23] = [
     (&["<?xml", "spreadsheet"], ("an XML spreadsheet", SAVE)),
 ];
 
-fn by_marks(head: &str, kinds: &[(&[&str], Foreign)]) -> Option<Foreign> {
+fn by_marks(head: &str, kinds: &[(&[&str], Description)]) -> Option<Description> {
     kinds.iter().find(|(marks, _)| marks.iter().all(|mark| head.contains(mark))).map(|(_, kind)| *kind)
 }
 
@@ -89,7 +89,7 @@ pub(crate) fn is_json_lines(head: &str) -> bool {
 }
 
 /// Identifies a text that begins with `{` or `[`.
-pub(crate) fn json(head: &str) -> Option<Foreign> {
+pub(crate) fn json(head: &str) -> Option<Description> {
     if is_json_lines(head) {
         return Some((
             "JSON Lines",
@@ -100,12 +100,12 @@ pub(crate) fn json(head: &str) -> Option<Foreign> {
 }
 
 /// The fallback for unrecognized JSON.
-pub(crate) const OTHER_JSON: Foreign = (
+pub(crate) const OTHER_JSON: Description = (
     "JSON, but not sacct --json output, a Switchyard job file, or a Batsim workload with jobs and profiles",
     TABLE,
 );
 
-pub(crate) fn text(head: &str) -> Option<Foreign> {
+pub(crate) fn text(head: &str) -> Option<Description> {
     let first =
         head.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#')).unwrap_or("");
     let words = || first.split_whitespace();

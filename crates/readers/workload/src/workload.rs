@@ -35,7 +35,7 @@ pub struct Workload {
     pub history: Vec<Recorded>,
     /// The Unix time of zero on the trace's own clock, if known (`UnixStartTime`, or 0 for a sacct dump).
     pub unix_start: Option<u64>,
-    /// The rows that the jobs were read from, if [`read_keeping`](crate::read_keeping) kept them.
+    /// The rows that the jobs were read from, if [`Opened::read_jobs`](crate::Opened::read_jobs) kept them.
     pub input_table: InputTable,
     /// The remaining data of a trace in the Standard Workload Format.
     pub swf: Option<Box<SwfRest>>,

@@ -1,13 +1,12 @@
 //! What the page makes of a file, without looking at other files.
 
 use serde::{Deserialize, Serialize};
-use switchyard_fabric::Hardware;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{InputFile, MOST_IN_PAGE};
+use switchyard_inputs::open::hardware_in;
 use switchyard_inputs::slurm_conf::fleet_of;
 use switchyard_site::snapshot::Part;
 use switchyard_text::Source;
-use switchyard_text::json::plain_json;
 use switchyard_workload::demand::Demand;
 use switchyard_workload::{FileKind, TableError};
 
@@ -67,10 +66,6 @@ impl From<Kind> for Examined {
     }
 }
 
-pub(super) fn hardware_of(file: &InputFile, text: &str) -> Result<Hardware, Error> {
-    Hardware::from_json(&plain_json(text)).map_err(|error| file.invalid(&error))
-}
-
 /// Reads a file of any kind other than a trace.
 pub(super) fn examine(file: &InputFile, kind: FileKind, mut source: Source<'_>) -> Result<Examined, Error> {
     let (name, text) = (&*file.name, source.whole()?);
@@ -114,7 +109,7 @@ pub(super) fn examine(file: &InputFile, kind: FileKind, mut source: Source<'_>) 
         FileKind::Scenario => {
             scenario_file::read(name, &text).map(|_| Kind::Scenario).map_err(Error::Scenario)?
         }
-        FileKind::Hardware => Kind::Hardware(hardware_of(file, &text)?.title.to_string()),
+        FileKind::Hardware => Kind::Hardware(hardware_in(name, &text)?.title.to_string()),
         FileKind::FleetJson => fleet_of(file).map(|_| Kind::Fleet)?,
         FileKind::SlurmConf | FileKind::GresConf | FileKind::TopologyConf | FileKind::Site => Kind::Site,
         other => return Err(other.misplaced(name).into()),

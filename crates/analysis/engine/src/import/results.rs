@@ -5,7 +5,7 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_sim::Scenario;
 
-use super::{Entry, FleetChoice, FleetOffer, Import, Kind, QueueFiles, Sites, Stage, TraceReport, kind};
+use super::{Entry, FleetChoice, FleetOffer, Import, Kind, QueueFiles, Sites, Stage, TraceReport};
 use crate::cluster_builder::PlanFiles;
 use crate::run_source::RunSource;
 
@@ -100,7 +100,7 @@ impl Import {
     /// The hardware from the newest hardware file.
     pub fn hardware(&self) -> Option<Hardware> {
         let newest = self.by_age(|kind| matches!(kind, Kind::Hardware(_))).pop()?;
-        kind::hardware_of(&newest.file, &newest.text).ok()
+        switchyard_inputs::open::hardware_in(&newest.file.name, &newest.text).ok()
     }
 
     /// The traces that were dropped, oldest first.

@@ -167,7 +167,7 @@ impl Inputs for Files {
             return Ok(None);
         }
         let own = match spec.site.as_deref().map(Path::new) {
-            Some(path) => Some((open::name_of(path), session.json_of(path)?)),
+            Some(path) => Some((open::name_of(path), session.site_of(path)?)),
             None => None,
         };
         let generates_nodes = spec.nodes.is_some() || spec.procs.is_some();

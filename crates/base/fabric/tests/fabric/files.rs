@@ -54,8 +54,8 @@ fn errors_name_the_field() {
     let cases = [
         (r#""node": {"gpus": 0}"#, "\"node.gpus\" must be a whole number from 1 to 64, but is 0"),
         (r#""node": {"gpus": 2.5}"#, "\"node.gpus\" must be a whole number"),
-        (r#""gpu": {"tflops": NaN}"#, "after the key \"tflops\""),
-        ("\n\"gpu\": {\n\"watts\": 1e999}", "after the key \"watts\""),
+        (r#""gpu": {"tflops": NaN}"#, "line 1"),
+        ("\n\"gpu\": {\n\"watts\": 1e999}", "line 3"),
         (r#""network": {"spine": 4}"#, "\"network.spine\" is not a known key; expected nics, "),
         (r#""netwrok": {}"#, "\"netwrok\" is not a known key"),
         (r#""gpu": 5"#, "\"gpu\" must be an object"),

@@ -83,11 +83,6 @@ pub(super) fn resembles_preset(word: &str) -> bool {
     word.len() >= 3 && Hardware::PRESETS.iter().any(|preset| preset.contains(&word))
 }
 
-pub(super) fn read(name: &str, text: &str) -> Result<Hardware, Failure> {
-    Hardware::from_json(&switchyard_text::json::plain_json(text))
-        .map_err(|error| Failure::in_file(name, error.to_string()))
-}
-
 impl HardwareArgs {
     pub(super) fn is_given(&self) -> bool {
         *self != HardwareArgs::default()

@@ -365,7 +365,7 @@ fn a_replay_has_the_jobs_of_the_forecast_under_the_same_names() {
         let by_queue = Dump::with_queues(&texts).unwrap().0.names();
         let mut plain = Dump::default();
         texts.iter().for_each(|(name, text)| {
-            plain.add(&mut switchyard_text::Source::open(name, text.as_bytes()).unwrap()).unwrap()
+            plain.add(&mut switchyard_text::Source::open(name, text.as_bytes()).unwrap()).unwrap();
         });
         let plain = plain.names();
         let managed = live.dumped_queues().unwrap().jobs.into_iter().map(|dumped| dumped.queued);

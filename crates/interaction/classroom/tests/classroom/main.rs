@@ -141,7 +141,7 @@ fn names_and_answers_stay_text() {
 fn a_submission_in_another_encoding_is_refused() {
     let latin_1: Vec<u8> =
         hand_in("Zoë", &["a0"]).chars().map(|letter| u8::try_from(letter).unwrap_or(b'?')).collect();
-    assert!(HandIn::read(&latin_1).unwrap_err().ends_with("Save the file as UTF-8."));
+    assert!(HandIn::read(&latin_1).unwrap_err().ends_with("Save the original as UTF-8."));
 }
 
 #[test]

@@ -235,10 +235,11 @@ impl LabView {
 
     /// Within a step, the text often ends with the same instruction after every move.
     fn without_repeated_ending(&self, before: Option<&LabView>) -> &str {
-        let (title, body) = self.caption();
-        let is_repeated =
-            before.is_some_and(|before| before.step == self.step && before.text.ends_with(body));
-        if is_repeated { title } else { &self.text }
+        let Some(before) = before.filter(|before| before.step == self.step) else { return &self.text };
+        let mut parts = self.text.char_indices().map(|(at, _)| self.text.split_at(at));
+        let repeated =
+            parts.find(|(news, rest)| is_between_sentences(news, rest) && before.text.ends_with(rest));
+        repeated.map_or(&self.text, |(news, _)| news)
     }
 }
 

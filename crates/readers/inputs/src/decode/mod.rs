@@ -49,7 +49,12 @@ fn parquet_to_csv(_: Vec<u8>) -> Result<(String, String), Problem> {
 }
 
 /// Opens a file as CSV if it is a table in another format, and otherwise as it is.
-pub(crate) fn open(name: &str, input: Box<dyn Read>, session: &Session) -> Result<Source<'static>, Error> {
+pub(crate) fn open(
+    name: &str,
+    input: Box<dyn Read>,
+    converts_records: bool,
+    session: &Session,
+) -> Result<Source<'static>, Error> {
     let (head, input) = peek(name, unpack::decompressed(name, input)?)?;
     let all = |input| unpack::read_up_to(name, input, Source::WHOLE_MAX_MIB);
     let converted = if head.starts_with(b"PAR1") {
@@ -62,7 +67,7 @@ pub(crate) fn open(name: &str, input: Box<dyn Read>, session: &Session) -> Resul
         workbook::to_csv(&bytes)
     } else {
         let mut source = Source::decode(name, input)?;
-        if !records::begins(source.head()) {
+        if !converts_records || !records::begins(source.head()) {
             return Ok(source);
         }
         records::to_csv(&source.whole()?)

@@ -29,7 +29,8 @@ fn damaged(problem: impl Display) -> Problem {
 
 /// Whether the file is an xlsx workbook. Other zip archives are left to the shared readers, which say what they are.
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
-    bytes.windows(WORKBOOK.len()).rev().any(|name| name == WORKBOOK.as_bytes())
+    // A truncated one may end before its `workbook.xml`, but not before its `worksheets`.
+    bytes.windows(7).rev().any(|name| name == b"xl/work")
 }
 
 /// The table, and a note for the user.
@@ -214,7 +215,7 @@ impl Timedeltas {
             }
             (DataRef::Float(_), _) => self.has_plain_numbers = true,
             (_, Some(text)) if !self.columns.contains(&column) => {
-                _ = self.headers.insert(column, text.to_owned())
+                _ = self.headers.insert(column, text.to_owned());
             }
             _ => {}
         }

@@ -88,6 +88,16 @@ impl<'s, 'a> Sheet<'s, 'a> {
         roles: &'s [Role],
         dialect: Dialect,
     ) -> Result<Self, ReadError> {
+        // The damaged character may be part of a unit, as in `runtime (µs)`.
+        let mut numeric = layout.names.iter().zip(roles).filter(|(_, role)| role.is_numeric());
+        if let Some((name, _)) = numeric.find(|(name, _)| name.contains(char::REPLACEMENT_CHARACTER)) {
+            let (file, name, problem) = (
+                source.file().to_owned(),
+                shown(name),
+                "isn't valid UTF-8, so its unit is unknown; save the original as UTF-8",
+            );
+            return Err(ReadError::Ambiguous { file, line: layout.line, found: name.clone(), name, problem });
+        }
         let mut sheet = Sheet {
             file: source.file().to_owned(),
             layout,

@@ -1,6 +1,7 @@
 //! Alibaba's `pai_task_table.csv` (2020) and `job_info_df.csv` (spot GPUs, 2026). Both give amounts per worker.
 
 use switchyard_model::{Resources, Shape, SimDuration, SimTime};
+use switchyard_text::sheet::Split;
 
 use super::{Entry, Jobs, Outcome};
 use crate::report::SkipReason;
@@ -39,7 +40,8 @@ fn cells(line: &str, separator: char) -> Vec<&str> {
 impl Layout {
     pub(super) fn of(head: &str) -> Option<Layout> {
         let first = head.lines().find(|line| !line.trim().is_empty())?;
-        let separator = [',', ';', '\t'].into_iter().find(|separator| first.contains(*separator))?;
+        let Split::At(separator) = Split::of_header(first)? else { return None };
+        let separator = char::from(separator);
         let found = cells(first, separator);
         let has = |names: &[&str]| {
             names.iter().all(|name| found.iter().any(|cell| cell.eq_ignore_ascii_case(name)))

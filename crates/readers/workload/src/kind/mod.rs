@@ -6,7 +6,7 @@ use switchyard_site::kubernetes::{printed_by_kubectl, yaml};
 use switchyard_site::parse::json::is_json;
 use switchyard_site::snapshot::{Part, part_of};
 use switchyard_site::{is_slurm_conf, is_topology_yaml};
-use switchyard_text::error::Foreign;
+use switchyard_text::error::Description;
 use switchyard_text::sheet::Layout;
 use switchyard_text::{ReadError, Source, head_of};
 
@@ -91,7 +91,7 @@ impl FileKind {
     }
 
     /// What it is, and where it belongs. Advice with an option names its command, since any command may show it.
-    pub const fn description(self) -> Foreign {
+    pub const fn description(self) -> Description {
         match self {
             FileKind::Jobs(_) => ("a job trace", "pass it to `switchyard replay`"),
             FileKind::Pods | FileKind::PodNodes => {
@@ -221,13 +221,13 @@ fn snapshot(head: &str) -> Option<FileKind> {
 /// Slurm's files are recognized by their usual names, even if they have only comments or `Include` lines.
 fn by_name(name: &str, head: &str) -> Option<FileKind> {
     let stem = name.rsplit(['/', '\\']).next()?.strip_suffix(".conf")?;
-    Some(match beside_slurm_conf(head) {
-        _ if stem == "slurm" => FileKind::SlurmConf,
-        Some(kind) => kind,
-        None if stem.ends_with("gres") => FileKind::GresConf,
-        None if stem.ends_with("topology") => FileKind::TopologyConf,
-        None => return None,
-    })
+    let is_named = |word| stem == word || stem.ends_with(word) && config_lines(head).all(is_include);
+    match beside_slurm_conf(head) {
+        _ if stem == "slurm" => Some(FileKind::SlurmConf),
+        None if is_named("gres") => Some(FileKind::GresConf),
+        None if is_named("topology") => Some(FileKind::TopologyConf),
+        kind => kind,
+    }
 }
 
 /// Recognizes the files other than JSON that describe nodes, pods or Slurm's settings.

@@ -1,13 +1,16 @@
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, clippy::panic)]
 
 use super::FileKind::*;
 use super::*;
 
-const KINDS: [(&str, FileKind); 36] = [
+const KINDS: [(&str, FileKind); 39] = [
     ("; x\n1 2 3 4 5 6\n", Jobs(Format::Swf)),
     ("JobID|State\n", Jobs(Format::Sacct)),
     (r#"{"jobs": [], "profiles": {"workload": {}}}"#, Jobs(Format::Batsim)),
     (r#"{"format":"switchyard-jobs"}"#, Jobs(Format::Json)),
+    ("JobID|Partition|AllocTRES\n1|burst|billing=1,cpu=1\n", Jobs(Format::Sacct)),
+    ("JobID|Elapsed\n1|01:00:00\n", Jobs(Format::Sacct)),
+    (r#"{"version": 1, "hardware": {"base": "dgx-h100"} "seed": 1}"#, Scenario),
     ("submit,runtime,cpus\n", Jobs(Format::Csv)),
     ("Job,Length\n0,4\n", Jobs(Format::Csv)),
     ("sn,cpu_milli,memory_mib,gpu,model\n", PodNodes),
@@ -54,6 +57,7 @@ fn a_name_decides_for_a_configuration_without_settings() {
     let kinds =
         ["etc/slurm.conf", "gres.conf", "topology.conf"].map(|name| classify(name, "# none\n").unwrap());
     assert_eq!(kinds, [SlurmConf, GresConf, TopologyConf]);
+    assert_eq!(classify("slurm-with-gres.conf", "ClusterName=x\n"), Ok(SlurmConf));
 }
 
 #[test]

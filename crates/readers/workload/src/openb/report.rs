@@ -30,7 +30,7 @@ impl Remark {
             Remark::ShareWithoutGpu => "gpu_milli without a GPU; ignored",
             Remark::ModelWithoutGpu => "gpu_spec without a GPU; ignored",
             Remark::NoModel => "GPUs without a model; pods that request a model can't use them",
-            Remark::NotUtf8 => "invalid UTF-8 was replaced with \u{fffd}; save the file as UTF-8",
+            Remark::NotUtf8 => switchyard_text::INVALID_UTF8,
         }
     }
 }

@@ -43,9 +43,10 @@ impl Textbook {
         let are_all_familiar = headings.iter().zip(&meanings).all(is_familiar);
         let (id, arrival) = (find(IDS).or(with_meaning(Meaning::Id)), find(ARRIVALS));
         let length = || with_meaning(Meaning::Runtime).or_else(|| find(LENGTHS));
-        // A table with other times is a log of jobs whose sizes are missing.
-        let lists_lengths =
-            id.is_some() && !meanings.iter().flatten().any(|meaning| meaning.role().is_moment());
+        // A table with other times, or with sacct's `Elapsed`, is a log of jobs that lacks columns.
+        let lists_lengths = id.is_some()
+            && find("elapsed elapsedraw").is_none()
+            && !meanings.iter().flatten().any(|meaning| meaning.role().is_moment());
         let burst = find(BURSTS)
             .or_else(|| length().filter(|_| (arrival.is_some() || lists_lengths) && are_all_familiar))?;
         let arrival = arrival.or(with_meaning(Meaning::Submit));

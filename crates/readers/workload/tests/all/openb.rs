@@ -90,7 +90,7 @@ fn columns_are_found_by_name() {
 #[test]
 fn a_table_may_have_been_saved_by_a_spreadsheet() {
     let saved = "Our pods;;;;\n\n\"Name\";CPU milli;Memory MiB;Num GPU;GPU milli\np;1.000,0;512;1,0;5E+02\n;;;;\nq;2 000;512;0;0,0\n";
-    assert_eq!(read_pods("t.csv", saved), read_pods("t.csv", &PODS));
+    assert_eq!(read_pods("t.csv", saved), read_pods("t.csv", PODS));
     assert_eq!(
         switchyard_workload::kind_of("t.csv", saved.as_bytes()),
         Ok(switchyard_workload::FileKind::Pods)

@@ -142,9 +142,9 @@ fn invalid_utf8_is_replaced_and_reported() {
     let (_, report) = read("test", &bytes, &ReadOptions::default()).unwrap();
     assert_eq!(report.changed.count(ChangeKind::NotUtf8), 1);
     assert!(
-        report
-            .to_string()
-            .contains("1 line: invalid UTF-8 was replaced with \u{fffd}; save the file as UTF-8 (line 1).")
+        report.to_string().contains(
+            "1 line: invalid UTF-8 was replaced with \u{fffd}; save the original as UTF-8 (line 1)."
+        )
     );
 }
 

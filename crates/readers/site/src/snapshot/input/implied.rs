@@ -3,10 +3,11 @@
 use super::columns::Header;
 use super::paste;
 
-/// The formats of `squeue` and `squeue --long`.
-const STANDARD: [&str; 2] = [
+/// The formats of `squeue`, `squeue --long` and `squeue --start`.
+const STANDARD: [&str; 3] = [
     "JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)",
     "JOBID PARTITION NAME USER STATE TIME TIME_LIMIT NODES NODELIST(REASON)",
+    "JOBID PARTITION NAME USER ST START_TIME NODES SCHEDNODES NODELIST(REASON)",
 ];
 /// Each field's letter in `--format`, its name in `--Format`, and its heading (squeue's manual page).
 const FIELDS: [(char, &str, &str); 33] = [

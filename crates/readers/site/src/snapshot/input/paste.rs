@@ -3,7 +3,7 @@
 //! # What a paste may contain
 //!
 //! Other output and remarks between the tables are skipped. Rows of `squeue` need no header if they follow
-//! their command, or if the file starts with a row in the default or the long format. Columns can be aligned with spaces, tabs or both.
+//! their command, or if the file starts with them and they are in a standard format. Columns can be aligned with spaces, tabs or both.
 //!
 //! If a skipped line looks like a pending or running job, the headline quotes it. It says that no jobs are pending
 //! only if the files have a queue and all of it was read.

@@ -36,9 +36,6 @@ pub(super) fn part_of(head: &str) -> Option<Part> {
     let head = &*wrapped::rejoin(head);
     let lines = head.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<&str> = lines.take(FIRST_LINES_OF_PASTE).collect();
-    if lines.first().is_some_and(|row| implied::of_row(row).is_some()) {
-        return Some(Part::Queue);
-    }
     let command = |line: &str| paste::command(line).filter(|_| !line.starts_with('#'));
     let reach = if lines.iter().any(|line| command(line).is_some()) { lines.len() } else { FIRST_LINES };
     let is_queue = |(index, line): (usize, &&str)| {
@@ -63,7 +60,9 @@ pub(super) fn part_of(head: &str) -> Option<Part> {
     let may_have_queue = first.map_or(reach > FIRST_LINES || reach == lines.len() || has_settings, |part| {
         !matches!(part, Part::Bundle | Part::Queue | Part::Configuration)
     });
-    let has_queue = may_have_queue && lines.iter().enumerate().any(is_queue);
+    let has_bare_rows =
+        first.is_none() && lines.iter().take(FIRST_LINES).any(|row| implied::of_row(row).is_some());
+    let has_queue = has_bare_rows || may_have_queue && lines.iter().enumerate().any(is_queue);
     // Without their command, such lines could just as well be a `slurm.conf`.
     let is_grepped = has_settings && lines.iter().any(|line| command(line) == Some("scontrol"));
     if has_queue { Some(Part::Queue) } else { first.or(is_grepped.then_some(Part::Configuration)) }
@@ -121,8 +120,7 @@ pub(super) fn read(
     let mut are_jobs_announced = false;
     let text = &*paste::with_plain_spaces(text);
     let text = &*wrapped::rejoin(text);
-    let first = text.lines().find(|line| !line.trim().is_empty());
-    let mut open = first.and_then(implied::of_row).map_or(Open::Nothing, Open::Table);
+    let mut open = Open::Nothing;
     let mut lines = (1..).zip(text.lines()).peekable();
     while let Some((number, whole)) = lines.next() {
         let spaced = whole.contains('\t').then(|| whole.replace('\t', " "));
@@ -196,6 +194,13 @@ pub(super) fn read(
                 return Err(record.error("a second cluster starts here; select one with --clusters"));
             }
             continue;
+        } else if matches!(open, Open::Nothing)
+            && command.is_empty()
+            && input.all(Kind::Job).is_empty()
+            && let Some(header) = implied::of_row(whole)
+        {
+            header.add_row(whole, record, input, assumptions)?;
+            Open::Table(header)
         } else if !open.takes(whole) && unread::is_like_job(line, are_jobs_announced) {
             input.add_unread(line, record);
             continue;
