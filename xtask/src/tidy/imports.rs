@@ -18,7 +18,7 @@ const LIBRARY: &str = "switchyard";
 
 /// Crates that may depend on no others of ours than these.
 const ONLY: [(&str, &[&str]); 2] =
-    [("raft", &[]), ("sim", &["model", "fabric", "queues", "scheduler", "site", "workload", "raft"])];
+    [("raft", &[]), ("sim", &["model", "fabric", "queues", "scheduler", "text", "site", "workload", "raft"])];
 
 /// Third-party crates that only the app may use.
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];

@@ -1,3 +1,5 @@
+//! One sample of each kind of file.
+
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use super::FileKind::*;

@@ -5,7 +5,7 @@
 //! Name a column in this file and `crates/readers/workload/src/table/columns.rs`, and read it in
 //! `crates/readers/workload/src/table/job.rs`. Those of `sacct` are in `crates/readers/workload/src/sacct/`. Columns that the reader
 //! doesn't use reach custom schedulers, unless `crates/readers/workload/src/input_rows.rs` hides them. A format needs its own module,
-//! entries in `crates/readers/workload/src/lib.rs`, `crates/readers/workload/src/detect.rs` and `crates/readers/workload/src/kind.rs`, and a
+//! entries in `crates/readers/workload/src/lib.rs`, `crates/readers/workload/src/detect.rs` and `crates/readers/workload/src/kind/mod.rs`, and a
 //! target in `fuzz/fuzz_targets/` and `fuzz/Cargo.toml`. A format that only the command reads, such as Parquet, goes in
 //! `crates/readers/inputs/src/decode/` instead. Describe either in `docs/reference/formats.md`.
 

@@ -147,7 +147,7 @@ fn errors_say_where() {
     assert!(said("1,1,5000000000,1").contains("field 3 (procs)"));
     let no_size = read("t", b"submit,runtime\n1,2\n", &columns("submit=submit,runtime=runtime")).unwrap_err();
     assert!(no_size.to_string().contains("no column was recognized as procs"), "{no_size}");
-    assert!(error_of("when,long,size\n1,2,3\n").contains("map them with --columns submit=COLUMN"));
+    assert!(error_of("when,long,size\n1,2,3\n").contains("rename them in the header"));
     let unclosed = format!("{header}0,1,1,1\n\"0,1,1,1\n1,1,1,1\n");
     assert!(
         error_of(&unclosed).contains("line 3, field 1 (submit): expected a closing quote"),

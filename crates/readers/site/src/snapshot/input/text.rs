@@ -60,8 +60,10 @@ pub(super) fn part_of(head: &str) -> Option<Part> {
     let may_have_queue = first.map_or(reach > FIRST_LINES || reach == lines.len() || has_settings, |part| {
         !matches!(part, Part::Bundle | Part::Queue | Part::Configuration)
     });
-    let has_bare_rows =
-        first.is_none() && lines.iter().take(FIRST_LINES).any(|row| implied::of_row(row).is_some());
+    // Any other line above the rows could be the header of a trace.
+    let is_remark = |line: &&&str| line.starts_with("```") || line.ends_with(['.', '?', '!', ':']);
+    let first_row = lines.iter().take(FIRST_LINES).find(|line| !is_remark(line));
+    let has_bare_rows = first_row.is_some_and(|row| implied::of_row(row).is_some());
     let has_queue = has_bare_rows || may_have_queue && lines.iter().enumerate().any(is_queue);
     // Without their command, such lines could just as well be a `slurm.conf`.
     let is_grepped = has_settings && lines.iter().any(|line| command(line) == Some("scontrol"));
