@@ -5,7 +5,7 @@ export const ON_DEMAND = {
   'the slurm.conf reader': 'switchyard_site::slurm_conf::topology_yaml::',
   'the kubectl dump reader': 'switchyard_site::kubernetes::repair::',
   'the snapshot reader': 'switchyard_forecast::read::',
-  'the text decoder': 'encoding_rs::',
+  'decompression and decoding': 'switchyard_text::unpack::RatioLimitedReader',
   forecasts: 'switchyard_forecast::play::',
   'What if': 'switchyard_engine::what_if::conclusion::',
   'comparison reports': 'switchyard_report::report::',

@@ -174,8 +174,13 @@ pub fn classify(name: &str, text: &str) -> Result<FileKind, ReadError> {
         Some(json) => json::cluster_file(json),
         None => by_name(name, head).or_else(|| cluster_file(head)),
     });
-    let known = known.or_else(|| Demand::recognizes(head).then_some(FileKind::Demand));
-    match known.map_or_else(|| detect::format_of(name, head).map(FileKind::Jobs), Ok) {
+    if let Some(kind) = known {
+        return Ok(kind);
+    }
+    match detect::format_of(name, head).map(FileKind::Jobs) {
+        // sacct's ReqTRES next to a time would look like a count of requests.
+        dump @ Ok(FileKind::Jobs(Format::Sacct)) => dump,
+        _ if Demand::recognizes(head) => Ok(FileKind::Demand),
         // An included file may have nothing but comments.
         Err(_) if name.ends_with(".conf") => Ok(FileKind::SlurmConf),
         kind => kind,

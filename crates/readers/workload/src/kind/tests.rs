@@ -5,12 +5,13 @@
 use super::FileKind::*;
 use super::*;
 
-const KINDS: [(&str, FileKind); 39] = [
+const KINDS: [(&str, FileKind); 40] = [
     ("; x\n1 2 3 4 5 6\n", Jobs(Format::Swf)),
     ("JobID|State\n", Jobs(Format::Sacct)),
     (r#"{"jobs": [], "profiles": {"workload": {}}}"#, Jobs(Format::Batsim)),
     (r#"{"format":"switchyard-jobs"}"#, Jobs(Format::Json)),
     ("JobID|Partition|AllocTRES\n1|burst|billing=1,cpu=1\n", Jobs(Format::Sacct)),
+    ("JobID,JobName,ReqTRES,Start\n1,a,cpu=1,1970-01-01T03:00:00\n", Jobs(Format::Sacct)),
     ("JobID|Elapsed\n1|01:00:00\n", Jobs(Format::Sacct)),
     (r#"{"version": 1, "hardware": {"base": "dgx-h100"} "seed": 1}"#, Scenario),
     ("submit,runtime,cpus\n", Jobs(Format::Csv)),
