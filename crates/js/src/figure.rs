@@ -68,6 +68,7 @@ impl LiveFigure {
     }
 
     /// The figure of a link or a lab.
+    #[allow(clippy::needless_pass_by_value, reason = "wasm-bindgen has no optional borrowed strings")]
     pub fn shared(attributes: &str, lab_file: Option<String>) -> Result<LiveFigure, JsError> {
         let attributes: Attributes = serde_json::from_str(attributes)?;
         Ok(LiveFigure {

@@ -6,7 +6,6 @@ use bevy::prelude::*;
 use switchyard_controls::intent::{FullPage, LabIntent};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
-use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Incident, Ticket};
 use switchyard_lessons::lab::Lab;
 use switchyard_link::Display;

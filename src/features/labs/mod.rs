@@ -10,7 +10,6 @@ use switchyard_controls::location::{Lesson, LessonKind, Navigate};
 use bevy::prelude::*;
 use serde_json::json;
 use switchyard_controls::intent::{FullPage, Intent, LabIntent};
-use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Investigation, Library};
 use switchyard_lessons::lab::{
     Effect, Glossary, Lab, LabList, LabView, LearnStage, Phrase, Session, base_name,

@@ -29,7 +29,7 @@ pub(super) fn own_format(json: &str) -> Option<FileKind> {
         () if keys.has("lab") || keys.has("steps") && keys.has("scenario") => FileKind::Lab,
         () if keys.has("incident") && keys.has("canary") => FileKind::Incident,
         () if keys.top_level.first().is_some_and(|key| key == "format") => FileKind::Jobs(Format::Json),
-        () if keys.has_at_top("jobs profiles") => return None,
+        () if keys.has_at_top("jobs nb_res") => return None,
         () if keys.has("interventions workload replicas expect policy hardware") => FileKind::Scenario,
         () if keys.has("base interconnect") || keys.has_at_top("gpu") => FileKind::Hardware,
         () if keys.has_at_top("version") && !keys.has_at_top("classes") => FileKind::Scenario,

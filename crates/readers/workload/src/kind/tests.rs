@@ -5,13 +5,14 @@
 use super::FileKind::*;
 use super::*;
 
-const KINDS: [(&str, FileKind); 40] = [
+const KINDS: [(&str, FileKind); 41] = [
     ("; x\n1 2 3 4 5 6\n", Jobs(Format::Swf)),
     ("JobID|State\n", Jobs(Format::Sacct)),
     (r#"{"jobs": [], "profiles": {"workload": {}}}"#, Jobs(Format::Batsim)),
     (r#"{"format":"switchyard-jobs"}"#, Jobs(Format::Json)),
     ("JobID|Partition|AllocTRES\n1|burst|billing=1,cpu=1\n", Jobs(Format::Sacct)),
     ("JobID,JobName,ReqTRES,Start\n1,a,cpu=1,1970-01-01T03:00:00\n", Jobs(Format::Sacct)),
+    (r#"{"version": 1, "profiles": "mixed"}"#, Scenario),
     ("JobID|Elapsed\n1|01:00:00\n", Jobs(Format::Sacct)),
     (r#"{"version": 1, "hardware": {"base": "dgx-h100"} "seed": 1}"#, Scenario),
     ("submit,runtime,cpus\n", Jobs(Format::Csv)),
@@ -77,4 +78,18 @@ fn other_files_are_not_blamed_for_being_bad_traces() {
     assert!(matches!(classify("f", "hello\n"), Err(ReadError::UnknownFormat { .. })));
     assert!(matches!(classify("f", " \n"), Err(ReadError::Empty { .. })));
     assert!(matches!(classify("f", "<!DOCTYPE html>\n<html lang=\"en\">\n"), Err(ReadError::WebPage { .. })));
+}
+
+#[test]
+fn every_scenario_and_lab_of_the_site_is_recognized() {
+    for (folder, kind) in [("scenarios", Scenario), ("labs", Lab)] {
+        let files =
+            std::fs::read_dir(format!("{}/../../../traces/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        for path in files.map(|entry| entry.unwrap().path()) {
+            let is_list = ["index.json", "glossary.json"].iter().any(|name| path.ends_with(name));
+            if path.extension().is_some_and(|extension| extension == "json") && !is_list {
+                assert_eq!(kind_of("f", &std::fs::read(&path).unwrap()), Ok(kind), "{}", path.display());
+            }
+        }
+    }
 }
