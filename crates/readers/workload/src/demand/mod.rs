@@ -6,7 +6,7 @@
 //!
 //! let csv = "Time,chat-0,chat-1\n2026-03-10 00:00,50 req/s,50 req/s\n2026-03-10 12:00,1.2K req/s,800 req/s\n";
 //! let mut chat: Service = "chat:gpus=8,peak=20".parse()?;
-//! Demand::read("grafana.csv", csv.as_bytes())?.apply_to(&mut chat)?;
+//! Demand::read("grafana.csv", csv)?.apply_to(&mut chat)?;
 //! assert_eq!(chat.demand.to_string(), "0s:100/12h:2000");
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
