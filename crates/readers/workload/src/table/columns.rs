@@ -413,7 +413,7 @@ impl<'l> Columns<'l> {
         let pairs: Vec<String> = Meaning::all().filter(is_found).map(pair).collect();
         if !pairs.is_empty() {
             notes.push(format!(
-                "Columns matched by name: {}. To choose others, rename them in the file, or use the --columns option.",
+                "Columns matched by name: {}. To choose others, rename them in the file, or convert it with the --columns option.",
                 pairs.join(",")
             ));
         }
@@ -443,7 +443,7 @@ impl<'l> Columns<'l> {
         }
         if !self.passed_over.is_empty() {
             notes.push(format!(
-                "To use more columns, rename each to the name before its equals sign, or pass --columns {}.",
+                "To use more columns, rename each to the name before its equals sign, or convert the file with --columns {}.",
                 self.passed_over.join(",")
             ));
         }

@@ -78,7 +78,7 @@ pub(super) fn shape(
     let gpus = gpus.unwrap_or(0);
     if gpus == 0 && of_site().any(|(_, amount)| amount > 0) {
         let sentence = "a TRES ID above 1000 is ignored, so the job has no GPUs; if that ID counts GPUs, replace it \
-             with gres/gpu in the file, or pass --columns gpu_tres=ID";
+             with gres/gpu in the file, or convert it with --columns gpu_tres=ID";
         notes.add(sentence, row.line, row.text(Meaning::Tres));
     }
     let mebibytes = |text: &str| values::count(text).or_else(|| Some(sacct::memory(text)?.mib));
