@@ -81,6 +81,7 @@ fn other_files_are_not_blamed_for_being_bad_traces() {
 }
 
 #[test]
+#[allow(clippy::disallowed_methods, reason = "the test reads the site's own files")]
 fn every_scenario_and_lab_of_the_site_is_recognized() {
     for (folder, kind) in [("scenarios", Scenario), ("labs", Lab)] {
         let files =
