@@ -27,7 +27,7 @@ interface Window {
     /** Internal: between src/output/accessibility and web/shell/controls.mjs. */
     switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'text_after_caret' | 'reveal', id: string, value: string): void;
     switchyard_pinch(scale: number): void;
-    switchyard_html(kind: 'intents' | 'value' | 'height', name: string, value: string): boolean;
+    switchyard_html(kind: 'intents' | 'value' | 'rooms', name: string, value: string): boolean;
   };
   /** Defined by encoders.js, which loads with the first clip. */
   switchyardEncoders?: typeof import('./encoders/main.mjs');

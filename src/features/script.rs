@@ -7,7 +7,7 @@ use switchyard_controls::intent::ScriptIntent;
 use switchyard_controls::location::Tool;
 use switchyard_engine::compare::scoreboard::{CustomError, Scorer};
 use switchyard_lessons::lab::Session;
-use switchyard_panels::{EditorPlace, EditorRoom};
+use switchyard_panels::EditorRoom;
 use switchyard_view::script::{Effect, ScriptState, Setting, sample};
 
 use crate::app::AppSystems;
@@ -104,7 +104,7 @@ fn challenge_position(session: &Session) -> Option<(usize, usize)> {
     Some((index + 1, lab.challenge_steps().count()))
 }
 
-/// Positions the editor. This runs after the panels and dialogs have been drawn, because they may cover the editor.
+/// Positions the editor. This runs after the panels and dialogs have been drawn, because a dialog may block it.
 fn place_editor(
     mut context: Single<&mut EguiContext>,
     window: Single<&Window>,
@@ -116,13 +116,12 @@ fn place_editor(
         [rect.left(), rect.top(), rect.width(), rect.height()].map(|length| (length * scale).round() as i32)
     };
     let place = scripting.room.map_or(Value::Null, |room| {
-        let EditorPlace { hole, is_blocked } = EditorPlace::of(context.get_mut(), room.rect);
+        let is_blocked = context.get_mut().memory(|memory| memory.top_modal_layer().is_some());
         let sample = sample(&scene.0, selected.thing()).unwrap_or_default();
         json!({
             "box": in_pixels(room.rect),
             "corner": room.corner.map(|size| [size.x * scale, size.y * scale]),
             "has_bar": room.has_bar,
-            "hole": hole.map(in_pixels),
             "is_blocked": is_blocked,
             "sample": sample,
         })

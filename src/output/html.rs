@@ -11,7 +11,7 @@ use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::json;
 use switchyard_controls::intent::Intent;
-use switchyard_panels::html::{Block, set_height, set_value, take_blocks};
+use switchyard_panels::html::{PageHtml, receive_value, set_rooms, take_html};
 use switchyard_panels::system_text::SystemText;
 
 use crate::app::InputSource;
@@ -25,14 +25,14 @@ use crate::platform::redraw::RedrawState;
 enum Report {
     Intents(Vec<Intent>),
     Value { name: String, text: String },
-    Height { key: u64, height: f32 },
+    Rooms(Vec<(String, [f32; 4])>),
 }
 
 thread_local! {
     static REPORTS: RefCell<Vec<Report>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Takes a control's `intents`, a named `value` or a block's `height` from `web/shell/text/`, and returns whether it is valid.
+/// Takes a control's `intents`, a named `value` or the layout's `rooms` from `web/shell/text/`, and returns whether it is valid.
 /// Unlike a script's intents, these don't wait for files to be read.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 #[allow(unreachable_pub, reason = "exported to JavaScript")]
@@ -41,9 +41,7 @@ pub fn switchyard_html(kind: &str, name: &str, value: &str) -> bool {
     let report = match kind {
         "intents" => serde_json::from_str(value).ok().map(Report::Intents),
         "value" => Some(Report::Value { name: name.to_owned(), text: value.to_owned() }),
-        "height" => {
-            name.parse().ok().zip(value.parse().ok()).map(|(key, height)| Report::Height { key, height })
-        }
+        "rooms" => serde_json::from_str(value).ok().map(Report::Rooms),
         _ => None,
     };
     let is_valid = report.is_some();
@@ -61,8 +59,16 @@ fn receive(
         redraw.touch(&time);
         match report {
             Report::Intents(intents) => drop(out.write_batch(intents.into_iter().map(IntentMessage))),
-            Report::Value { name, text } => set_value(context.get_mut(), name, text),
-            Report::Height { key, height } => set_height(context.get_mut(), key, height),
+            Report::Value { name, text } => receive_value(context.get_mut(), name, text),
+            Report::Rooms(rooms) => {
+                let rect = |[left, top, right, bottom]: [f32; 4]| {
+                    egui::Rect::from_x_y_ranges(left..=right, top..=bottom)
+                };
+                set_rooms(
+                    context.get_mut(),
+                    rooms.into_iter().map(|(name, edges)| (name, rect(edges))).collect(),
+                );
+            }
         }
     }
 }
@@ -86,31 +92,27 @@ fn publish(
     window: Single<&Window>,
     browser: Res<Browser>,
     mut mirrored: ResMut<Mirrored>,
-    (mut shown, mut shown_scale): (Local<Vec<Block>>, Local<u32>),
+    (mut shown, mut shown_scale): (Local<PageHtml>, Local<u32>),
 ) {
-    let blocks = take_blocks(context.get_mut());
+    let page = take_html(context.get_mut());
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
     let is_rescaled = std::mem::replace(&mut *shown_scale, scale.to_bits()) != scale.to_bits();
-    if blocks == *shown && !is_rescaled {
+    if page == *shown && !is_rescaled {
         return;
     }
-    let names: Vec<_> = blocks.iter().map(|block| block.name).collect();
-    if !names.iter().eq(shown.iter().map(|block| &block.name)) {
+    let names: Vec<_> = page.blocks.iter().map(|block| block.name).collect();
+    if !names.iter().eq(shown.blocks.iter().map(|block| &block.name)) {
         mirrored.refresh();
     }
-    let edges = |rect: &egui::Rect| [rect.left(), rect.top(), rect.width(), rect.height()];
-    let changed = blocks.iter().filter(|block| is_rescaled || !shown.contains(block)).map(|block| {
+    let changed = page.blocks.iter().filter(|block| !shown.blocks.contains(block)).map(|block| {
         json!({
             "name": block.name,
             "key": block.key.to_string(),
-            "box": edges(&block.rect),
-            "holes": Vec::from_iter(block.holes.iter().map(edges)),
             "content": block.content,
-            "region": to_json(std::slice::from_ref(&block.region), scale)[0],
+            "region": to_json(std::slice::from_ref(&block.region))[0],
         })
     });
-    browser.run(Command::ShowText(
-        &json!({ "scale": scale, "names": names, "changed": Vec::from_iter(changed) }).to_string(),
-    ));
-    *shown = blocks;
+    let update = json!({ "scale": scale, "arrangement": page.arrangement, "names": names, "changed": Vec::from_iter(changed) });
+    browser.run(Command::ShowText(&update.to_string()));
+    *shown = page;
 }

@@ -97,14 +97,18 @@ impl Split {
         let Some(twin) = simulation.twin().filter(|_| !needs_room) else { return ui.one(ctx, free) };
 
         let racks = scene.racks.len().max(twin.time().world().fleet().racks().len());
-        let places = SidePlaces::of_both(ctx.content_rect(), free, racks);
         let of_twin = self
             .second
             .as_ref()
             .map(|second| queue_place(second.scene(), second.projection()))
             .unwrap_or_default();
         let of_main = queue_place(scene, projection);
-        ui.both(ctx, &places, if sides.main == LEFT { [of_main, of_twin] } else { [of_twin, of_main] });
+        let places = ui.both(
+            ctx,
+            free,
+            racks,
+            if sides.main == LEFT { [of_main, of_twin] } else { [of_twin, of_main] },
+        );
         self.twin_side = 1 - sides.main;
         self.panes = Some([places[sides.main], places[self.twin_side]]);
         places[sides.main].scene

@@ -41,7 +41,7 @@ export function listScrolls(at, by) {
  * @param {{ x: number, y: number }} at
  */
 export function isOnScene(at) {
-  const panels = document.querySelectorAll('#controls > :has(button, input), #controls > [aria-label="Details"]');
+  const panels = document.querySelectorAll('.region:not([data-room="sides"], [data-room="clues"]):has(button, input), .region[data-room="details"]');
   return ![...panels].some((panel) => contains(panel.getBoundingClientRect(), at));
 }
 

@@ -52,6 +52,8 @@ export function fail(kind, detail) {
   element('failure').hidden = false;
   const hadFocus = document.hasFocus();
   element('stage').inert = true;
+  // A modal would stay on top of this page.
+  for (const dialog of element('stage').querySelectorAll('dialog')) dialog.remove();
   // A page that frames this one keeps its focus.
   if (window.top === window || hadFocus) element('reload').focus({ preventScroll: true });
 }

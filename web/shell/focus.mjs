@@ -37,7 +37,7 @@ export function keepFocus(update, paintedId) {
   const group = active?.closest('[data-focus-group]')?.getAttribute('data-focus-group');
   const successor = () => (group ? controls.querySelector(`[data-focus-group="${group}"] [data-takes-focus]`) : null);
   const mark = () => successor()?.getAttribute('data-takes-focus');
-  const before = { region: active?.closest('#controls > *'), dialog: topDialog(), mark: mark(), painted, hadLab };
+  const before = { region: active?.closest('.region'), dialog: topDialog(), mark: mark(), painted, hadLab };
   isUpdating = true;
   update();
   const dialog = topDialog();

@@ -11,7 +11,7 @@ export function watchJobTable() {
   table.addEventListener('input', ({ target }) => target instanceof HTMLInputElement && report(target));
   table.addEventListener('focusout', ({ target }) => {
     if (!(target instanceof HTMLInputElement)) return;
-    window.wasmBindings.switchyard_html('value', 'job-table-field', '');
+    window.wasmBindings.switchyard_html('value', 'JobTableField', '');
     send({ job_table: 'leave' });
   });
   table.addEventListener('keydown', onFieldKey);
@@ -27,13 +27,13 @@ function send(intent) {
 
 /** @param {HTMLInputElement} input */
 function report({ dataset: { field }, value }) {
-  window.wasmBindings.switchyard_html('value', 'job-table-field', `${field}=${value}`);
+  window.wasmBindings.switchyard_html('value', 'JobTableField', `${field}=${value}`);
   send({ job_table: { type: [field, value] } });
 }
 
 /** Whether the table can be edited, and no dialog or other field has the keyboard. */
 function isActive() {
-  return table.isConnected && table.querySelector('input') && !topDialog() && !document.querySelector('dialog[open]')
+  return table.isConnected && table.querySelector('input') && !topDialog() && !document.querySelector('body > dialog[open]')
     && !document.activeElement?.matches('textarea, input:not([data-field])');
 }
 

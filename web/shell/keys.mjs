@@ -58,7 +58,7 @@ export function keepBrowserKeys() {
   const filter = (event) => {
     // The copies that controls.mjs sends to the canvas have passed here as originals.
     if (!event.isTrusted && !event.bubbles) return;
-    if (document.querySelector('dialog[open]')) return;
+    if (document.querySelector('body > dialog[open]')) return;
     if (event.target instanceof Element && event.target.closest('#script')) return;
     // The app still gets the key, because it may come from a presenter's clicker.
     if (event.type === 'keydown' && event.isTrusted && isInSight() && !isBrowserKey(event) && scrollText(event.key)) event.preventDefault();
@@ -98,7 +98,7 @@ function isHostKey({ type, key, target, shiftKey }) {
   const isField = target instanceof HTMLInputElement;
   const dialog = topDialog();
   if (key === 'PageUp' || key === 'PageDown') {
-    const { x, y, width, height } = (dialog ?? target.closest('#controls > *') ?? target).getBoundingClientRect();
+    const { x, y, width, height } = (dialog ?? target.closest('.region') ?? target).getBoundingClientRect();
     return !listScrolls({ x: x + width / 2, y: y + height / 2 }, key === 'PageUp' ? -1 : 1);
   }
   if (isField || dialog) return false;

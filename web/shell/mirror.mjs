@@ -1,6 +1,7 @@
 // Keeps invisible HTML elements over the canvas, one for each control and text that the app paints. They stay from one
 // update to the next, so that a screen reader keeps its place.
 
+import { make } from './make.mjs';
 import { fillRegions } from './regions.mjs';
 import { setChildren } from './text/render.mjs';
 
@@ -9,7 +10,7 @@ import { setChildren } from './text/render.mjs';
  * @property {string} id
  * @property {string} role an ARIA role, or `text`
  * @property {string} name
- * @property {number[]} box left, top, width and height in CSS pixels
+ * @property {number[]} box left, top, width and height in logical pixels
  * @property {Record<string, string>} attributes
  * @property {Item[]} children
  */
@@ -32,7 +33,7 @@ let containers = new Map();
 
 /** @param {Item[]} regions */
 export function mirrorRegions(regions) {
-  const parts = regions.map((region) => ({ region, node: containers.get(region.id) ?? document.createElement('div') }));
+  const parts = regions.map((region) => ({ region, node: containers.get(region.id) ?? make('div', { className: 'mirrors' }) }));
   containers = new Map(parts.map(({ region, node }) => [region.id, node]));
   for (const { region, node } of parts) mirror(node, region.children, region.box);
   fillRegions('painted', parts);

@@ -1,7 +1,7 @@
 // The page's regions and dialogs, in reading order, which is also the tab order. Each holds visible HTML (text/main.mjs), the
 // mirror of painted controls (mirror.mjs), or both. Neither of those waits for the other.
 
-import { element } from './elements.mjs';
+import { element, find } from './elements.mjs';
 import { make } from './make.mjs';
 import { setChildren } from './text/render.mjs';
 
@@ -9,13 +9,15 @@ import { setChildren } from './text/render.mjs';
 /** @typedef {{ region: Item, node: HTMLElement }} Part */
 
 /** These blocks come after the painted controls of their region, and the others before. */
-const TRAILING = new Set(['diagram text', 'terminal', 'lab link']);
+const TRAILING = new Set(['diagram text', 'terminal']);
 
 const controls = element('controls');
+const layout = find('#controls > .layout', HTMLElement);
+const slots = [...layout.querySelectorAll('[data-slot]')].map((slot) => ({ slot, fixed: [...slot.children] }));
 /** @type {Record<'html' | 'painted', Part[]>} */
 const parts = { html: [], painted: [] };
 /** @type {Map<string, HTMLElement>} */
-let sections = new Map();
+let containers = new Map();
 
 /**
  * @param {keyof typeof parts} source
@@ -25,35 +27,65 @@ export function fillRegions(source, latest) {
   parts[source] = latest;
   const trailing = parts.html.filter(({ node }) => TRAILING.has(node.dataset.block ?? ''));
   const all = [...parts.html.filter((part) => !trailing.includes(part)), ...parts.painted, ...trailing];
-  const regions = [...new Map([...all, ...latest].map(({ region }) => [region.id, region])).values()].sort((a, b) => rank(a) - rank(b));
+  // Only the HTML knows a region's slot, and it is never out of date.
+  const regions = [...new Map([...all, ...parts.html].map(({ region }) => [region.id, region])).values()].sort((a, b) => rank(a) - rank(b));
   const hasModal = regions.some((region) => 'aria-modal' in region.attributes);
-  sections = new Map(regions.map(({ id, role, name, attributes, box: [left, top, width, height] }) => {
-    const section = sections.get(id) ?? make('section', { tabIndex: -1 });
-    const isDialog = role === 'dialog';
-    assignChanged(section, { role: isDialog ? role : null, ariaLabel: name, ariaModal: attributes['aria-modal'] ?? null });
-    section.toggleAttribute('inert', isDialog ? 'inert' in attributes : hasModal);
-    assignChanged(section.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
-    setChildren(section, all.filter(({ region }) => region.id === id).map(({ node }) => node));
-    return [id, section];
+  containers = new Map(regions.map((region) => {
+    const container = containerOf(region, hasModal);
+    setChildren(container, all.filter((part) => part.region.id === region.id).map(({ node }) => node));
+    return [region.id, container];
   }));
-  setChildren(controls, [...sections.values()]);
+  const at = (/** @type {string | null} */ place) => regions.filter((region) => placeOf(region) === place).flatMap(({ id }) => containers.get(id) ?? []);
+  for (const { slot, fixed } of slots) setChildren(slot, [...fixed, ...at(slot.getAttribute('data-slot'))]);
+  setChildren(controls, [...at('first'), layout, ...at('last')]);
+  for (const { id, attributes } of regions) open(containers.get(id), attributes['data-top-layer'] === 'true');
 }
 
-/** Dialogs come first, from the bottom one to the top one. The scene has no rank, and comes last. @param {Item} region */
+/**
+ * @param {Item} region
+ * @param {boolean} hasModal
+ */
+function containerOf({ id, role, name, attributes, box: [left, top, width, height] }, hasModal) {
+  const container = containers.get(id) ?? make('data-top-layer' in attributes ? 'dialog' : 'section', { className: 'region', tabIndex: -1 });
+  const [isDialog, room] = [role === 'dialog', attributes['data-room']];
+  for (const [attribute, value] of Object.entries({ role: isDialog ? role : undefined, 'aria-label': name, 'aria-modal': attributes['aria-modal'], 'data-room': room })) {
+    if (value === undefined) container.removeAttribute(attribute);
+    else if (container.getAttribute(attribute) !== value) container.setAttribute(attribute, value);
+  }
+  container.toggleAttribute('inert', isDialog ? 'inert' in attributes : hasModal);
+  if (!room) for (const [edge, length] of Object.entries({ left, top, width, height })) container.style.setProperty(`--${edge}`, `${length}px`);
+  return container;
+}
+
+/**
+ * @param {HTMLElement | undefined} dialog
+ * @param {boolean} isModal
+ */
+function open(dialog, isModal) {
+  if (!(dialog instanceof HTMLDialogElement) || dialog.open) return;
+  // A modal takes the focus, which a frame must not take from its host.
+  if (isModal && document.hasFocus()) {
+    dialog.showModal();
+    dialog.focus({ preventScroll: true });
+  }
+  dialog.open = true;
+  // The app closes it, by the control that has `data-closes`.
+  dialog.oncancel = (event) => event.preventDefault();
+}
+
+/** A slot's name. Dialogs are before the layout, and the scene's labels after it. @param {Item} region */
+function placeOf({ role, attributes }) {
+  if (role === 'dialog') return 'first';
+  return attributes['data-slot'] ?? ('data-rank' in attributes ? 'Bottom' : 'last');
+}
+
+/** Dialogs are in order from the bottom one to the top one. @param {Item} region */
 function rank({ role, attributes }) {
   if (role === 'dialog' && 'inert' in attributes) return -3;
   if (role === 'dialog') return 'aria-modal' in attributes ? -2 : -1;
   return Number(attributes['data-rank'] ?? Number.MAX_SAFE_INTEGER);
 }
 
-/**
- * @param {object} target
- * @param {Record<string, string | null>} properties
- */
-function assignChanged(target, properties) {
-  for (const [name, value] of Object.entries(properties)) if (Reflect.get(target, name) !== value) Reflect.set(target, name, value);
-}
-
 export function topDialog() {
-  return [...sections.values()].reverse().find((section) => section.role === 'dialog' && !section.inert);
+  return [...containers.values()].reverse().find((container) => container.role === 'dialog' && !container.inert);
 }

@@ -5,7 +5,6 @@ mod requests;
 use std::collections::BTreeMap;
 
 use bevy::prelude::*;
-use bevy_window::Window;
 use egui::Event;
 use serde_json::{Value, json};
 use switchyard_actions::operations::chain::Chain;
@@ -90,7 +89,6 @@ fn record_click(mut context: Single<&mut EguiContext>, mut mirrored: ResMut<Mirr
 
 fn publish(
     context: Single<(&mut EguiContext, &mut EguiOutput)>,
-    window: Single<&Window>,
     (observed, current): (Res<Observed>, Res<CurrentScene>),
     (simulation, free, browser): (Res<Simulation>, Res<FreeRect>, Res<Browser>),
     time: Res<Time<Real>>,
@@ -104,11 +102,10 @@ fn publish(
     mirrored.passes_due = mirrored.passes_due.saturating_sub(1);
     let mut regions = regions(ctx, &update);
     regions.extend((!simulation.is_covered()).then(|| scene(&simulation, &observed, &current.0.chain, free)));
-    let scale = window.scale_factor() / window.resolution.base_scale_factor();
     let controls = json!({
         "focus": update.focus.0.to_string(),
         "clicked": mirrored.clicked.take().map(|id| id.value().to_string()),
-        "regions": to_json(&regions, scale),
+        "regions": to_json(&regions),
     });
     browser.run(Command::ShowControls(&controls.to_string()));
 }
@@ -135,17 +132,17 @@ fn scene(simulation: &Simulation, observed: &Observed, chain: &Chain, free: Rect
     scene
 }
 
-/// Serializes items for `web/shell/mirror.mjs`. `scale` is CSS pixels per logical pixel.
-pub(crate) fn to_json(items: &[Item], scale: f32) -> Value {
+/// Serializes items for `web/shell/mirror.mjs`.
+pub(crate) fn to_json(items: &[Item]) -> Value {
     let item = |Item { id, role, name, rect, attributes, children, .. }: &Item| {
         let edges = [rect.left(), rect.top(), rect.width(), rect.height()];
         json!({
             "id": id.to_string(),
             "role": role,
             "name": name,
-            "box": edges.map(|length| (length * scale).round() as i32),
+            "box": edges.map(|length| length.round() as i32),
             "attributes": BTreeMap::from_iter(attributes.clone()),
-            "children": to_json(children, scale),
+            "children": to_json(children),
         })
     };
     items.iter().map(item).collect()

@@ -134,9 +134,10 @@ fn draw(
     if drawn.is_animated {
         redraw.wake();
     }
-    let free = split.lay_out((ctx, view, drawn.free), cluster, stage);
     drawn_caption.band = drawn.caption;
     scripting.room = drawn.editor;
+    let Some(free) = drawn.free else { return Ok(()) };
+    let free = split.lay_out((ctx, view, free), cluster, stage);
     if let Some(direction) = page.layers().pen {
         let hosts: Vec<_> = hosts(&scene.0)
             .into_iter()

@@ -39,7 +39,7 @@ import { scores, showScores } from './scores.mjs';
  * @property {[number, number]} example the index of the example that it chose last, and how many it has chosen
  */
 
-/** @typedef {{ box: number[], corner: number[] | null, has_bar: boolean, hole: number[] | null, is_blocked: boolean, sample: string }} Place */
+/** @typedef {{ box: number[], corner: number[] | null, has_bar: boolean, is_blocked: boolean, sample: string }} Place */
 
 const RHAI_BOOK = 'https://rhai.rs/book/language/';
 const isTouch = matchMedia('(pointer: coarse)');
@@ -119,9 +119,6 @@ export function place(json) {
   section.classList.toggle('has-bar', next.has_bar);
   section.classList.toggle('has-corner', Boolean(next.corner));
   for (const [axis, name] of ['width', 'height'].entries()) section.style.setProperty(`--corner-${name}`, `${next.corner?.[axis] ?? 0}px`);
-  // The canvas paints its menus and tooltips below this element, so they need a hole.
-  const [x, y, w, h] = next.hole ?? [];
-  section.style.clipPath = next.hole ? `path(evenodd, "M0 0h${width}v${height}H0Z M${x - left} ${y - top}h${w}v${h}h${-w}Z")` : '';
   section.inert = next.is_blocked;
   // A challenge hides the queue that the sample is from.
   showSample(view?.working ?? '', view?.is_challenge ? '' : next.sample);

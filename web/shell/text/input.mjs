@@ -24,7 +24,6 @@ function closest({ target }, selector) {
 /** Call this before anything else listens for keys or pointers on the window. */
 export function watchInput() {
   ignoreSecondClicks();
-  // This comes first, so that `onClick` finds the focus already out of a dropdown's list.
   watchWidgets(controls);
   controls.addEventListener('click', onClick);
   controls.addEventListener('input', ({ target }) => (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) && send(target, target.value));
@@ -46,9 +45,10 @@ export function watchInput() {
 
 /** A caption's buttons follow its centered text, so new words would slide them from under the pointer. @param {Event} event */
 function pinOffers(event) {
-  const [body, offers] = [controls.querySelector('.caption .body'), closest(event, '.caption:not(.stacked) [dir="ltr"] > .offers')];
-  if (!(body instanceof HTMLElement)) return;
-  body.style.cssText = offers ? `justify-content:end;padding-right:${body.offsetWidth - offers.offsetLeft - offers.offsetWidth}px` : '';
+  const [body, offers] = [controls.querySelector('.caption .body'), closest(event, '.caption [dir="ltr"] > .offers')];
+  if (!(body instanceof HTMLElement) || (!offers && !body.style.cssText)) return;
+  const isCentered = getComputedStyle(body).flexDirection === 'row';
+  body.style.cssText = offers && isCentered ? `justify-content:end;padding-right:${body.offsetWidth - offers.offsetLeft - offers.offsetWidth}px` : '';
 }
 
 /** The first click of a double-click often puts another control under the pointer, which must not get the second one. */
@@ -82,7 +82,7 @@ function onClick(event) {
   // With a modifier, the browser opens a link in a new tab or window.
   if (!control || (control.matches('a') && (event.ctrlKey || event.metaKey || event.shiftKey))) return;
   event.preventDefault();
-  // This closes the header's menu, so a dialog that it opens must return the focus to the menu's button.
+  // This closes a menu, so a dialog that it opens must return the focus to the menu's button.
   if (control.matches('.popup [data-sets]:not([aria-expanded]):focus')) focusOpener();
   send(control, control.getAttribute('value') ?? '');
 }
@@ -100,7 +100,7 @@ function send({ dataset: { sets, intents } }, value) {
 /** A menu closes when the focus goes to something else on the page. @param {Event} event */
 function closeLeftMenus({ target }) {
   for (const backdrop of controls.querySelectorAll('.overlay:has(> .popup, > .anchored) > .backdrop')) {
-    const isLeft = target instanceof Node && !backdrop.closest('section')?.contains(target);
+    const isLeft = target instanceof Node && !backdrop.closest('.region')?.contains(target);
     // The focus may have moved during a frame of the app.
     if (isLeft && backdrop instanceof HTMLElement) queueMicrotask(() => backdrop.click());
   }
@@ -116,8 +116,8 @@ function onSearchKey(event) {
 /** Escape closes a dialog, Enter submits its form, and the arrows move within a menu. @param {KeyboardEvent} event */
 function onDialogKey(event) {
   const dialog = topDialog();
-  const close = dialog?.querySelector('.dropdown [data-closes]') ?? dialog?.querySelector('[data-closes]');
-  if (!dialog || !(close instanceof HTMLElement) || document.querySelector('dialog[open], #stage[inert]')) return;
+  const close = dialog?.querySelector('[data-closes]');
+  if (!dialog || !(close instanceof HTMLElement) || document.querySelector('body > dialog[open], #stage[inert]')) return;
   const items = [...dialog.querySelectorAll('.popup :is(button, input)')];
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const submit = (closest(event, '[data-form]') ?? dialog).querySelector('[type="submit"]');

@@ -1,14 +1,20 @@
 // The page's visible HTML: the header, captions, labs, terminal output, dialogs and whole pages. src/output/html.rs sends their contents.
 
+import { find } from '../elements.mjs';
 import { keepFocus } from '../focus.mjs';
 import { fillRegions, topDialog } from '../regions.mjs';
 import { Block } from './block.mjs';
+import { setAttributes } from './render.mjs';
+import { measureSoon, setScale } from './rooms.mjs';
 import { scrollerOf } from './scrolling.mjs';
 
 /** @import { Update } from './block.mjs' */
 
 /** @type {Map<string, Block>} */
 const blocks = new Map();
+const layout = find('#controls > .layout', HTMLElement);
+/** @type {Map<string, string>} */
+let arranged = new Map();
 
 /** How many pages each key scrolls. */
 const PAGE_KEYS = new Map([['PageUp', -0.8], ['PageDown', 0.8]]);
@@ -23,13 +29,17 @@ export function blockNamed(name) {
 
 /** @param {string} json */
 export function show(json) {
-  /** @type {{ scale: number, names: string[], changed: Update[] }} */
-  const { scale, names, changed } = JSON.parse(json);
+  /** @type {{ scale: number, arrangement: [string, string][], names: string[], changed: Update[] }} */
+  const { scale, arrangement, names, changed } = JSON.parse(json);
+  setScale(scale);
+  setAttributes(layout, new Map(arrangement), arranged);
+  arranged = new Map(arrangement);
   keepFocus(() => {
     for (const [name, block] of blocks) if (!names.includes(name)) block.clear();
-    for (const update of changed) blockNamed(update.name).update(update, scale);
+    for (const update of changed) blockNamed(update.name).update(update);
     fillRegions('html', names.map(blockNamed).flatMap(({ region, element }) => (region ? { region, node: element } : [])));
   });
+  measureSoon();
 }
 
 export function isCaptionSelected() {

@@ -4,9 +4,9 @@
 export function paintText(context) {
   // The boxes below are relative to the window.
   context.translate(scrollX, scrollY);
-  for (const block of document.querySelectorAll('section:not([role="dialog"]) > .text')) {
+  for (const block of document.querySelectorAll('.region:not([role="dialog"]) > .text')) {
     const bounds = block.getBoundingClientRect();
-    const scale = Number.parseFloat(getComputedStyle(block).scale) || 1;
+    const scale = Number(getComputedStyle(block).getPropertyValue('--scale'));
     context.save();
     context.beginPath();
     context.rect(bounds.x, bounds.y, bounds.width, bounds.height);
@@ -24,6 +24,8 @@ export function paintText(context) {
  */
 function paintElement(context, element, bounds, scale) {
   const [style, box] = [getComputedStyle(element), element.getBoundingClientRect()];
+  // Only a screen reader gets an element that is clipped away.
+  if (style.clipPath === 'inset(50%)') return;
   if (element instanceof SVGPathElement) {
     const path = new Path2D();
     path.addPath(new Path2D(element.getAttribute('d') ?? ''), element.getScreenCTM() ?? undefined);

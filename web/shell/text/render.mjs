@@ -65,8 +65,8 @@ function create(tag) {
  * @param {Map<string, string>} now
  * @param {Map<string, string>} before
  */
-function setAttributes(node, now, before) {
-  for (const name of before.keys()) if (!now.has(name)) node.removeAttribute(name);
+export function setAttributes(node, now, before) {
+  for (const name of before.keys()) if (!now.has(name)) name.startsWith('--') ? node.style.removeProperty(name) : node.removeAttribute(name);
   for (const [name, value] of now) {
     if (before.get(name) === value) continue;
     if (name.startsWith('--')) node.style.setProperty(name, value);

@@ -1,22 +1,16 @@
-// The behavior of charts, dropdowns and fields that a description can't express. See crates/page/panels/src/html/.
+// The behavior of fields and buttons that a description can't express. See crates/page/panels/src/html/.
+import { copyText } from '../report.mjs';
 import { copy } from '../save.mjs';
 import { showShortcutSetting, toggleShortcuts } from '../shortcuts.mjs';
-
-/** Tells the app how much room each chart has. */
-const charts = new ResizeObserver((entries) => {
-  for (const { target } of entries) {
-    if (!target.isConnected) charts.unobserve(target);
-    else window.wasmBindings.switchyard_html('value', target.getAttribute('data-measures') ?? '', `${target.clientWidth} ${target.clientHeight}`);
-  }
-});
+import { forgetHeight } from './rooms.mjs';
 
 /**
  * Call this when an attribute has been added or changed.
- * @param {Element} node
+ * @param {HTMLElement | SVGElement} node
  * @param {string} name
  */
 export function onAttribute(node, name) {
-  if (name === 'data-measures') charts.observe(node);
+  if (name === 'data-keeps-height') forgetHeight(node);
   // A scene's slider follows Undo even while it has the focus.
   if (name === 'value' && (node !== document.activeElement || node.hasAttribute('data-releases'))) showAppValue(node);
   if (name === 'data-toggles-shortcuts') showShortcutSetting(node);
@@ -54,17 +48,10 @@ export function watchWidgets(controls) {
     if (id) document.getElementById(id)?.focus();
     const command = target.closest('[data-copies]')?.getAttribute('data-copies');
     if (command) copy(command);
+    // This button says by itself that it has copied.
+    const quiet = target.closest('[data-copies-quietly]')?.getAttribute('data-copies-quietly');
+    if (quiet) copyText(quiet);
     const setting = target.closest('[data-toggles-shortcuts]');
     if (setting) toggleShortcuts(setting);
-    const dropdown = target.closest('.dropdown');
-    if (dropdown instanceof HTMLElement) onDropdownClick(dropdown);
   });
-}
-
-/** Places a list that opens, and takes the focus out of one that closes. @param {HTMLElement} dropdown */
-function onDropdownClick(dropdown) {
-  if (dropdown.matches(':focus-within')) dropdown.querySelector('button')?.focus();
-  const { left, bottom, width } = dropdown.getBoundingClientRect();
-  const scale = width / dropdown.offsetWidth;
-  for (const [name, length] of Object.entries({ x: left, y: bottom + scrollY + 4, width })) dropdown.style.setProperty(`--${name}`, `${length / scale}px`);
 }

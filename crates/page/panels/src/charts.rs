@@ -12,6 +12,7 @@ use crate::access::Accessible;
 use crate::drawing;
 use crate::icons::{mark_color, paint_mark};
 use crate::outbox::Outbox;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 
 /// A click goes to that moment.
@@ -62,7 +63,7 @@ fn plot_ui(
     }
     let response = response.picture(|| description(chart));
     if let Some(secs) = hovered {
-        response.on_hover_text_at_pointer(readings(chart, secs / 3_600.0));
+        response.tooltip(readings(chart, secs / 3_600.0));
     }
     time_marks(ui, marks, frame, 2, x);
 }
@@ -107,7 +108,7 @@ pub(super) fn time_marks(ui: &Ui, marks: &[TimeMark], frame: Rect, rows: usize, 
         let rect = Rect::from_center_size(middle, Vec2::splat(10.0));
         paint_mark(ui.painter(), rect, mark.mark, UiColors::of(ui));
         let id = ui.id().with(("mark", number));
-        ui.interact(rect.expand(2.0), id, Sense::hover()).on_hover_text(&mark.words);
+        ui.interact(rect.expand(2.0), id, Sense::hover()).tooltip(&mark.words);
     }
 }
 

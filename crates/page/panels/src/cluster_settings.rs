@@ -11,15 +11,15 @@ use switchyard_view::daemons::DaemonSettings;
 use switchyard_view::embed::Controls;
 
 use crate::html::{self, Element, group, text};
+use crate::page::LayoutKind;
 use crate::page::PageView;
-use crate::panel_layout::LayoutKind;
 use crate::scene_layout::{menu_sliders, stepper};
 
 const TITLE: &str = "Cluster settings";
 const CLOSE: Intent = Intent::ShowPolicies(false);
 
 pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
-    let is_desktop = LayoutKind::of(ctx.content_rect(), view.options.controls) == LayoutKind::Desktop;
+    let is_desktop = LayoutKind::of(ctx, view.options.controls) == LayoutKind::Desktop;
     let mut parts = Vec::new();
     let mut links = view.scene.size.as_ref().map(|menu| menu.items.clone()).unwrap_or_default();
     if view.scene.cover.is_none() {
@@ -51,7 +51,7 @@ pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
         ctx,
         "settings",
         TITLE,
-        false,
+        html::Modality::None,
         group("div.overlay", [text("div.backdrop", "").sends(&CLOSE), card]),
     );
 }
@@ -100,7 +100,7 @@ fn scheduler(ctx: &Context, view: &PolicyView, limits: &str) -> [Element; 5] {
     [
         text("h3", "Scheduler"),
         group("div.segments", systems),
-        row("Policy", html::dropdown(ctx, "policy", policy, &policies)),
+        row("Policy", html::dropdown(ctx, html::MenuId::Policy, "Policy", policy, policies)),
         text("p.muted.meaning", view.words()),
         row("Time limits", group("div.segments", limits))
             .set("title", "The time limits of pending and future jobs"),

@@ -4,26 +4,22 @@ use std::sync::Arc;
 
 use egui::text::LayoutJob;
 use egui::{
-    Align, Align2, Color32, Context, FontId, Galley, Id, Layout, Popup, PopupCloseBehavior, Rect, Response,
-    Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
+    Align, Align2, Color32, Context, FontId, Galley, Id, Layout, Rect, Response, Sense, Stroke, StrokeKind,
+    Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_controls::intent::Intent;
-use switchyard_controls::keymap::key_for;
 
 use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
 use crate::html::{Element, group, text};
 use crate::icons::{Icon, paint_icon};
 use crate::outbox::Outbox;
-use crate::rows::follow_arrows;
 use crate::style::CONTROL_RADIUS;
 use crate::ui_colors::{GOLD, UiColors};
-use crate::widgets::{has_keys, medium_font, muted, scroll_area, strong_font, tooltip};
+use crate::widgets::{medium_font, strong_font, tooltip};
 
 const ICON: f32 = 14.0;
 const ICON_GAP: f32 = 8.0;
 const PADDING: f32 = 12.0;
-const MENU_WIDTH: f32 = 244.0;
 /// No text on the page is smaller.
 pub(crate) const SMALLEST_TEXT: f32 = 14.0;
 
@@ -38,8 +34,6 @@ pub(crate) enum Look {
     Plain,
     /// Like `Plain`, in a muted color.
     Quiet,
-    /// Like `Plain`, in the color of links.
-    Link,
     /// It has no effect right now, but keeps its place and the focus.
     Disabled,
 }
@@ -54,6 +48,7 @@ pub(crate) struct Control<'a> {
     has_menu: bool,
     /// Whether it is the chosen option, if it is one of several.
     is_selected: Option<bool>,
+    /// The size of a painted label. The style sheet decides that of an HTML one.
     size: f32,
 }
 
@@ -108,7 +103,7 @@ impl<'a> Control<'a> {
     }
 
     /// Makes the label smaller if it doesn't fit on one line of a button this wide.
-    pub(crate) fn shrunk(self, ui: &Ui, width: f32) -> Self {
+    fn shrunk(self, ui: &Ui, width: f32) -> Self {
         let size = [self.size, self.size - 1.0, self.size - 2.0]
             .into_iter()
             .find(|size| text_width(ui, self.label, self.font(*size)) <= self.label_room(width))
@@ -124,16 +119,19 @@ impl<'a> Control<'a> {
             Look::Outlined => "control outlined",
             Look::Plain | Look::Disabled => "control frameless",
             Look::Quiet => "control quiet",
-            Look::Link => "control frameless blue",
         };
         group("button", self.icon.map(Icon::html))
             .with((!self.label.is_empty()).then(|| text("span", self.label)))
             .with(self.has_menu.then(|| Icon::Down.html().set("data-arrow", "")))
             .set("class", class)
-            .length("--size", self.size)
             .set_some("aria-label", (self.name != self.label).then_some(self.name))
             .set_some("aria-pressed", self.is_selected)
             .set_some("aria-disabled", (self.look == Look::Disabled).then_some(true))
+    }
+
+    /// An HTML button that sends `intent`. `about` is its tooltip, and may be empty.
+    pub(crate) fn button(self, intent: &Intent, about: &str) -> Element {
+        self.html().sends_explained(intent, about).repeats()
     }
 
     /// Adds the control to a flowing layout.
@@ -156,7 +154,6 @@ impl<'a> Control<'a> {
         let ink = match self.look {
             Look::Gold => colors.on_accent,
             Look::Quiet if !response.hovered() && !is_selected => colors.muted,
-            Look::Link => colors.info,
             Look::Disabled => colors.line_strong,
             _ => colors.text,
         };
@@ -220,7 +217,7 @@ pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
         }
         Look::Outlined => (colors.text.gamma_multiply(lift), Stroke::new(1.0, colors.line_strong)),
         Look::Disabled => return,
-        Look::Plain | Look::Quiet | Look::Link => (colors.text.gamma_multiply(lift), Stroke::NONE),
+        Look::Plain | Look::Quiet => (colors.text.gamma_multiply(lift), Stroke::NONE),
     };
     ui.painter().rect(response.rect, CONTROL_RADIUS, fill, edge, StrokeKind::Inside);
 }
@@ -309,46 +306,4 @@ pub(crate) fn take_bottom(rest: &mut Rect, height: f32) -> Rect {
     let (above, row) = rest.split_top_bottom_at_y(rest.bottom() - height);
     *rest = above;
     row
-}
-
-/// A painted menu that opens from `button`; `add` returns its items.
-pub(crate) fn menu(button: &Response, add: impl FnOnce(&mut Ui) -> Vec<Response>) {
-    Popup::menu(button).gap(4.0).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
-        let page = ui.ctx().content_rect();
-        ui.set_width(MENU_WIDTH.min(page.width() - 24.0));
-        ui.spacing_mut().interact_size.y = ui.spacing().interact_size.y.max(32.0);
-        ui.style_mut().text_styles.insert(egui::TextStyle::Button, medium_font(15.0));
-        ui.spacing_mut().item_spacing.y = 1.0;
-        ui.spacing_mut().button_padding.x = 10.0;
-        let height = (page.bottom() - button.rect.bottom()).max(button.rect.top()) - 28.0;
-        scroll_area(height).show_with_keys(ui, |ui| {
-            let items = add(ui);
-            let is_outside = ui.memory(|memory| memory.focused() == Some(button.id));
-            if let Some(first) = items.first().filter(|_| is_outside && ui.is_enabled()) {
-                first.request_focus();
-            }
-            follow_arrows(ui, &items);
-        });
-    });
-}
-
-pub(crate) fn menu_item(ui: &mut Ui, label: &str, intent: Intent, out: &mut Outbox) -> Response {
-    let key = key_for(&intent).filter(|_| has_keys(ui));
-    let button = egui::Button::new(label).right_text(muted(ui, key.as_deref().unwrap_or_default()));
-    let response = ui.add(button).named(|| label.to_owned()).shortcut(&intent);
-    if response.clicked() {
-        out.push(intent);
-        ui.close();
-    }
-    response
-}
-
-/// One of a menu's options. Choosing it closes the menu.
-pub(crate) fn menu_choice(ui: &mut Ui, label: &str, is_chosen: bool) -> Response {
-    let button = egui::Button::selectable(is_chosen, label);
-    let response = ui.add(if is_chosen { button.stroke((1.5, UiColors::of(ui).text)) } else { button });
-    if response.clicked() {
-        ui.close();
-    }
-    response
 }

@@ -12,6 +12,7 @@ use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::tab::TabView;
 use crate::table::{ROOMY, paint_divider};
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::{close_button_at, has_keys, medium_font, muted, strong, strong_font, tooltip};
 use crate::{events, gantt, inspector, invariants, jobs, metrics_tab, raft, terminal};
@@ -197,7 +198,7 @@ fn tabs_ui(ui: &Ui, mut row: Rect, page: &PageView, open: Tab, out: &mut Outbox)
             let line = cell.shrink2(vec2(padding / 2.0 - 1.0, 0.0)).with_min_y(cell.bottom() - 2.0);
             ui.painter().rect_filled(line, 0.0, UiColors::of(ui).text);
         }
-        if response.shortcut(&intent).on_hover_text(tooltip(tab.name(), &intent)).clicked() {
+        if response.shortcut(&intent).tooltip(tooltip(tab.name(), &intent)).clicked() {
             out.push(intent);
         }
     }

@@ -1,6 +1,6 @@
 //! Your files: a card for each file, beside the cluster that they describe. `web/scene-panels.css` styles it.
 
-use egui::{Context, Frame, Rect};
+use egui::{Context, Rect};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{counted, grouped};
 use switchyard_controls::intent::{FleetChoice, ForecastIntent, ImportIntent, Intent};
@@ -8,11 +8,11 @@ use switchyard_engine::import::SizeQuestion;
 use switchyard_view::import::{Arrivals, FileRow, Section, Standing};
 use switchyard_view::scenes::files::FilesScene;
 
-use crate::control::{take_bottom, take_left, take_top};
-use crate::html::{self, Element, group, text};
+use crate::control::{take_bottom, take_top};
+use crate::html::{self, ControlId, Element, Region, Slot, group, text};
 use crate::icons::mark_icon;
 use crate::outbox::Outbox;
-use crate::page::area;
+use crate::page::ONE_ROW;
 use crate::real_size::RealSize;
 use crate::scene_panel::{block, command};
 use crate::snapshot_help;
@@ -28,19 +28,16 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
     let problems =
         list.problems.iter().map(|problem| text("p.tile.padded.error", problem).set("role", "alert"));
     if list.rows.is_empty() && files.progress.is_none() {
-        return block(ctx, "files", *free, group("div.invitation", problems).with(invitation(ctx)));
+        return block(ctx, "files", Slot::Scene, group("div.invitation", problems).with(invitation(ctx)));
     }
-    let size = free.size();
-    let is_beside = size.x >= 600.0;
-    let mut room = *free;
-    if is_beside {
-        room = take_left(free, (0.37 * size.x).clamp(350.0, 600.0).round());
+    let slot = if ctx.content_rect().width() >= ONE_ROW {
+        Slot::Start
     } else if files.preview.is_some() || files.awaits_preview {
-        // A tall phone has room for two rows of racks.
-        let share = if size.y >= 560.0 { 0.39 } else { 0.48 };
-        room = take_bottom(free, (share * size.y).round());
-    }
-    if room != *free {
+        Slot::Below
+    } else {
+        Slot::Scene
+    };
+    if slot != Slot::Scene {
         preview_ui(ctx, files, free);
     }
     let progress = files.progress.as_ref().map(|progress| group("div.tile.padded", progress_parts(progress)));
@@ -66,19 +63,18 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
                 .set("data-key", "/drop")
         }))
         .with(progress);
-    block(ctx, "files", room, cards);
+    block(ctx, "files", slot, cards);
 }
 
-/// The area keeps the pointer from the run, which isn't the cluster in the picture.
+/// The region keeps the pointer from the run, which isn't the cluster in the picture.
 fn preview_ui(ctx: &Context, files: &FilesScene, free: &mut Rect) {
-    let room = *free;
-    let (frame, content) = if let Some(preview) = &files.preview {
+    let (region, content) = if let Some(preview) = &files.preview {
         take_top(free, 30.0);
         // An upright page leaves out the queue, so that the racks can be larger.
         let has_queue = ctx.content_rect().aspect_ratio() >= 1.0;
         take_bottom(free, if has_queue { 30.0 } else { 0.0 });
         (
-            Frame::NONE,
+            Region::Clear,
             group(
                 "div.preview-labels",
                 [
@@ -89,12 +85,9 @@ fn preview_ui(ctx: &Context, files: &FilesScene, free: &mut Rect) {
         )
     } else {
         let hint = if files.list.offers.is_empty() { "Your cluster will appear here." } else { "" };
-        (
-            Frame::new().fill(UiColors::of_context(ctx).backdrop),
-            group("div.preview-labels", [text("p", hint)]),
-        )
+        (Region::Backdrop, group("div.preview-labels", [text("p", hint)]))
     };
-    area(ctx, "diagram", room, frame, |ui| html::show(ui, "preview", room, content));
+    region.show(ctx, "diagram", Slot::Scene, |ui| html::show(ui, "preview", content));
 }
 
 fn invitation(ctx: &Context) -> Vec<Element> {
@@ -119,7 +112,8 @@ fn invitation(ctx: &Context) -> Vec<Element> {
         ),
         group("div.inline", [text("button", "Try a sample history").sends(&Intent::OpenSampleFiles)]),
     ];
-    let (help, shows_help) = text("button.quiet.menu", "Take a snapshot").disclosure(ctx, "snapshot help");
+    let (help, shows_help) =
+        text("button.quiet.menu", "Take a snapshot").disclosure(ctx, ControlId::SnapshotHelp);
     let snapshots =
         [text("button", "Try a sample snapshot").sends(&Intent::Forecast(ForecastIntent::OpenExample)), help];
     let forecast = [
@@ -190,9 +184,11 @@ fn card(ctx: &Context, files: &FilesScene, row: &FileRow) -> Element {
         let label = counted(notes as u64, "note");
         let (toggle, is_open) = text("button.quiet.menu", &label)
             .set("aria-label", format!("{label} on {name}"))
-            .disclosure(ctx, &format!("notes {name}"));
+            .disclosure(ctx, ControlId::FileNotes(name));
         body.push(group("div.foot", [status]).with((notes > 0).then_some(toggle)));
-        body.extend(sections.into_iter().filter(|_| is_open).map(|section| lines(ctx, section)));
+        body.extend(sections.into_iter().filter(|_| is_open).enumerate().map(|(index, section)| {
+            lines(ctx, ControlId::NoteLines { file: name, section: index }, section)
+        }));
     }
     let tag = if row.standing == Standing::Refused { "div.tile.refused" } else { "div.tile" };
     group(tag, [head, group("div.padded", body)]).set("data-key", name)
@@ -217,9 +213,9 @@ fn arrivals_chart(arrivals: &Arrivals) -> Vec<Element> {
     parts
 }
 
-fn lines(ctx: &Context, Section { title, lines, .. }: &Section) -> Element {
-    let shown = html::number(ctx, title).unwrap_or(LINES);
-    let more = || text("button.link", format!("Show more ({} in total)", lines.len())).sets(title, 2 * shown);
+fn lines(ctx: &Context, id: ControlId<'_>, Section { title, lines, .. }: &Section) -> Element {
+    let shown = html::number(ctx, id).unwrap_or(LINES);
+    let more = || text("button.link", format!("Show more ({} in total)", lines.len())).sets(id, 2 * shown);
     group("div.stack", [text("b", title)])
         .with(lines.iter().take(shown).map(|line| text("p.muted", line)))
         .with((lines.len() > shown).then(more))

@@ -4,6 +4,7 @@ use egui::Context;
 use switchyard_controls::intent::Intent;
 use switchyard_view::forms::{FormView, JobForm, Request, ReservationForm, SizeUnit};
 
+use crate::html::ControlId;
 use crate::html::{self, Dialog, Element, group, text};
 use crate::outbox::Outbox;
 
@@ -19,18 +20,23 @@ pub(crate) fn form_ui(ctx: &Context, view: &FormView, out: &mut Outbox) {
 
 fn job(ctx: &Context, form: &JobForm, out: &mut Outbox) -> Vec<Element> {
     let mut draft = form.draft();
-    let size = Field::read(ctx, "Size", &mut draft.size);
-    let duration = Field::read(ctx, "Duration", &mut draft.duration);
+    let size = Field::read(ctx, ControlId::JobSize, "Size", &mut draft.size);
+    let duration = Field::read(ctx, ControlId::JobDuration, "Duration", &mut draft.duration);
     let units = if form.has_gpus() {
-        choice(ctx, "unit", &mut draft.unit, &[(SizeUnit::Gpus, "GPUs", ""), (SizeUnit::Nodes, "Nodes", "")])
+        choice(
+            ctx,
+            ControlId::JobUnit,
+            &mut draft.unit,
+            &[(SizeUnit::Gpus, "GPUs", ""), (SizeUnit::Nodes, "Nodes", "")],
+        )
     } else {
         vec![text("span", "nodes")]
     };
     let profiles = Vec::from_iter(form.profiles.iter().map(|one| (one.profile, one.label, one.about)));
-    let profiles = choice(ctx, "profile", &mut draft.profile, &profiles);
+    let profiles = choice(ctx, ControlId::JobProfile, &mut draft.profile, &profiles);
     let mut reservations = vec![(None, "None", "")];
     reservations.extend(form.reservations().map(|name| (Some(name.clone()), &**name, "")));
-    let reservations = choice(ctx, "reservation", &mut draft.reservation, &reservations);
+    let reservations = choice(ctx, ControlId::JobReservation, &mut draft.reservation, &reservations);
 
     let problems = form.request(&draft).err().unwrap_or_default();
     let mut parts = vec![size.row(units, problems.size), duration.row(Vec::new(), problems.duration)];
@@ -44,15 +50,15 @@ fn job(ctx: &Context, form: &JobForm, out: &mut Outbox) -> Vec<Element> {
 
 fn reservation(ctx: &Context, form: &ReservationForm, out: &mut Outbox) -> Vec<Element> {
     let mut draft = form.draft();
-    let name = Field::read(ctx, "Name", &mut draft.name);
-    let nodes = Field::read(ctx, "Nodes", &mut draft.nodes);
-    let starts_in = Field::read(ctx, "Starts in", &mut draft.starts_in);
-    let duration = Field::read(ctx, "Duration", &mut draft.duration);
+    let name = Field::read(ctx, ControlId::ReservationName, "Name", &mut draft.name);
+    let nodes = Field::read(ctx, ControlId::ReservationNodes, "Nodes", &mut draft.nodes);
+    let starts_in = Field::read(ctx, ControlId::ReservationStart, "Starts in", &mut draft.starts_in);
+    let duration = Field::read(ctx, ControlId::ReservationDuration, "Duration", &mut draft.duration);
     let purposes = [
         (false, "My jobs", "Only jobs that you submit to this reservation can start on its nodes"),
         (true, "Maintenance", "The nodes are kept empty"),
     ];
-    let purposes = choice(ctx, "purpose", &mut draft.is_maintenance, &purposes);
+    let purposes = choice(ctx, ControlId::ReservationPurpose, &mut draft.is_maintenance, &purposes);
 
     let problems = form.request(&draft).err().unwrap_or_default();
     let mut parts = vec![
@@ -82,11 +88,11 @@ struct Field {
 
 impl Field {
     /// Replaces `value` with what the visitor has typed, if anything.
-    fn read(ctx: &Context, label: &'static str, value: &mut String) -> Self {
-        if let Some(typed) = html::value(ctx, label) {
+    fn read(ctx: &Context, id: ControlId<'_>, label: &'static str, value: &mut String) -> Self {
+        if let Some(typed) = html::value(ctx, id) {
             *value = typed;
         }
-        Field { label, input: html::input(label, value).set("maxlength", 80) }
+        Field { label, input: html::input(id, label, value).set("maxlength", 80) }
     }
 
     fn row(self, units: Vec<Element>, problem: Option<String>) -> Element {
@@ -98,26 +104,26 @@ impl Field {
 /// Returns a button for each value, label and tooltip, and replaces `chosen` with the visitor's choice, if any.
 fn choice<T: Clone + PartialEq>(
     ctx: &Context,
-    name: &str,
+    id: ControlId<'_>,
     chosen: &mut T,
     options: &[(T, &str, &str)],
 ) -> Vec<Element> {
-    if let Some((value, ..)) = html::number(ctx, name).and_then(|index| options.get(index)) {
+    if let Some((value, ..)) = html::number(ctx, id).and_then(|index| options.get(index)) {
         chosen.clone_from(value);
     }
     let buttons = options.iter().enumerate().map(|(index, (value, label, about))| {
-        text("button", *label).sets(name, index).set("title", about).set("aria-pressed", value == chosen)
+        text("button", *label).sets(id, index).set("title", about).set("aria-pressed", value == chosen)
     });
     buttons.collect()
 }
 
 /// The button, and below it what it will do. It carries no intents, because those could be a keystroke behind the fields.
 fn submit(ctx: &Context, label: &str, request: Option<Request>, out: &mut Outbox) -> Element {
-    let button = text("button.gold", label).sets("submit", "").set("type", "submit");
+    let button = text("button.gold", label).sets(ControlId::SubmitForm, "").set("type", "submit");
     let Some(Request { summary, command_line, intents }) = request else {
         return group("div.stack", [button.set("aria-disabled", true)]);
     };
-    if html::was_set(ctx, "submit") {
+    if html::was_set(ctx, ControlId::SubmitForm) {
         out.extend(intents);
     }
     let hint = text("p.small", "In the terminal, you would run:");

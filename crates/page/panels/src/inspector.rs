@@ -13,6 +13,7 @@ use crate::control::{Control, Look};
 use crate::details::answer_ui;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::{chip, medium_font, muted, paint_label, rule, tooltip};
 
@@ -44,7 +45,7 @@ pub(crate) fn actions_ui(
     ui.horizontal_wrapped(|ui| {
         for (label, intent) in open.into_iter().chain(actions) {
             let button = Control::new(label, Look::Outlined).size(14.0).add(ui).shortcut(&intent);
-            if button.on_hover_text(tooltip(label, &intent)).clicked() {
+            if button.tooltip(tooltip(label, &intent)).clicked() {
                 out.push(intent);
             }
         }
@@ -142,7 +143,7 @@ fn free_bars(ui: &mut Ui, bars: &FreeBars) {
     let y = rect.bottom() - rect.height() * bars.need as f32 / highest;
     let line = [pos2(rect.left(), y), pos2(rect.right(), y)];
     painter.extend(egui::Shape::dashed_line(&line, Stroke::new(1.2, colors.text), 3.0, 2.0));
-    response.on_hover_text(&bars.about);
+    response.tooltip(&bars.about);
     let (below, _) = ui.allocate_exact_size(vec2(width, 14.0), Sense::hover());
     paint_label(ui, below.left_center(), Align2::LEFT_CENTER, &bars.ends.0);
     paint_label(ui, below.center(), Align2::CENTER_CENTER, &bars.about);

@@ -11,6 +11,7 @@ use crate::control::{Control, Look};
 use crate::icons::mark_ui;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::{muted, rule, strong_font, toggle};
 
@@ -44,11 +45,7 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
         let bad = UiColors::of(ui).bad;
         ui.vertical(|ui| {
             let words = format!("Violated at {}", broke.clock);
-            if Control::new(&words, Look::Outlined)
-                .size(14.0)
-                .add(ui)
-                .on_hover_text("Jump to this time")
-                .clicked()
+            if Control::new(&words, Look::Outlined).size(14.0).add(ui).tooltip("Jump to this time").clicked()
             {
                 out.push(Intent::Pause);
                 out.push(Intent::Seek { secs: broke.secs });
@@ -68,7 +65,7 @@ fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
             true => ("Re-enable this rule. Any damage already done remains.", Intent::MendRule(rule)),
             false => ("Disable this rule from now on", Intent::BreakRule(rule)),
         };
-        if response.inner.on_hover_text(hint).clicked() {
+        if response.inner.tooltip(hint).clicked() {
             out.push(intent);
         }
     }

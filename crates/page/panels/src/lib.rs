@@ -1,6 +1,6 @@
 //! Everything flat on the page: the caption, metrics, the action bar, Details, dialogs, and the scene's labels.
 //!
-//! Panels use plain egui to draw the views from `switchyard-view`, and put user intents in an [`Outbox`].
+//! Panels turn the views from `switchyard-view` into HTML or paint them with egui, and put user intents in an [`Outbox`].
 //! They never change the world or depend on Bevy or the browser, so each can be tested in isolation.
 #![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
@@ -15,6 +15,7 @@ mod charts;
 mod cluster_builder;
 mod cluster_settings;
 pub mod compare;
+mod context_menu;
 mod control;
 mod copy;
 mod details;
@@ -42,7 +43,6 @@ mod jobs;
 mod lab;
 mod ledger;
 mod legend;
-mod menu;
 mod message;
 mod metric_charts;
 mod metrics;
@@ -53,7 +53,7 @@ mod overflow;
 mod overlay;
 mod page;
 mod painted_inputs;
-mod panel_layout;
+mod painted_menu;
 mod partition_tool;
 mod playback;
 mod present;
@@ -79,6 +79,7 @@ mod tab;
 mod table;
 mod terminal;
 mod timeline;
+mod tooltip;
 mod ui_colors;
 mod widgets;
 
@@ -91,12 +92,11 @@ pub use incident::IncidentUi;
 pub use outbox::Outbox;
 pub use overflow::take_overflows;
 pub use overlay::{JobLetter, Overlay, PULSE_SECS, ScreenLabel, ScreenService};
-pub use page::{Drawn, PageUi, PageView, Stage};
-pub use panel_layout::MIDDLE;
+pub use page::{Drawn, MIDDLE, PageUi, PageView, Stage};
 pub use partition_tool::{PenView, pen_ui};
 pub use present::blank_ui;
 pub use replay_check::replay_check_ui;
-pub use script::{EditorPlace, EditorRoom};
+pub use script::EditorRoom;
 pub use setup::{SetUp, draw_digits};
 pub use sides::{QueuePlace, SidePlaces, SidesUi};
 pub use switchyard_cluster3d::colors;

@@ -7,9 +7,10 @@ use switchyard_controls::intent::Intent;
 use switchyard_view::raft::LogTable;
 
 use crate::access::Accessible;
-use crate::control::{Control, Look, menu, menu_choice, paint_note, take_left};
+use crate::control::{Control, Look, paint_note, take_left};
 use crate::inspector::field_ui;
 use crate::outbox::Outbox;
+use crate::painted_menu::{menu, menu_choice};
 use crate::widgets::{intent_button, rule, strong};
 
 /// Opening the menu pauses at the displayed time, because the messages would otherwise arrive at once.
@@ -29,7 +30,7 @@ pub(crate) fn messages_ui(ui: &Ui, mut row: Rect, view: &LogTable, out: &mut Out
     if button.clicked() {
         out.extend([Intent::Pause, Intent::Seek { secs: view.secs }]);
     }
-    menu(&button, |ui| {
+    menu(ui, &button, |ui| {
         let item = |row: &MessageRow| {
             let item = menu_choice(ui, &format!("{} to {}, {}", row.ends.0, row.ends.1, row.brief), false);
             out.extend(item.clicked().then_some(Intent::ReadMessage(Some(row.number))));

@@ -8,11 +8,12 @@ use switchyard_view::metrics::MetricsView;
 use crate::access::Accessible;
 use crate::baseline::{daemons_ui, table_ui};
 use crate::charts::chart_ui;
-use crate::control::{Control, Look, menu, menu_choice, menu_item, paint_note, paint_text, take_left};
+use crate::control::{Control, Look, paint_note, paint_text, take_left};
 use crate::details::answer_ui;
 use crate::ledger::ledger_ui;
 use crate::outbox::Outbox;
 use crate::page::{PageView, scrolling};
+use crate::painted_menu::{menu, menu_choice, menu_item};
 use crate::ui_colors::UiColors;
 use crate::widgets::{rule, strong_font};
 
@@ -37,7 +38,7 @@ pub(crate) fn tools_ui(
     let (charts, chosen) = (view.map_or(&[][..], |view| &view.charts), chosen(ui));
     let label = charts.get(chosen).map_or(open.name(), |chart| chart.title);
     let control = Control::new("Choose a metric", Look::Outlined).label(label).size(14.0).with_menu();
-    menu(&control.show(ui, ui.id().with("metric"), take_left(&mut row, control.width(ui))), |ui| {
+    menu(ui, &control.show(ui, ui.id().with("metric"), take_left(&mut row, control.width(ui))), |ui| {
         let mut items = Vec::from_iter(
             charts.iter().enumerate().map(|(index, chart)| menu_choice(ui, chart.title, index == chosen)),
         );

@@ -1,12 +1,11 @@
-//! The whole page. Each part is an area of its own, so that it owns the pointer over it.
+//! The whole page, as the regions that the browser lays out.
 //!
 //! Views go in; intents come out, with the room that is left to the scene.
 
+mod layout;
 mod parts;
 
-use egui::{
-    Area, Context, CursorIcon, Frame, Id, LayerId, Margin, Order, Rect, ScrollArea, Sense, Stroke, Ui,
-};
+use egui::{Context, CursorIcon, Rect, ScrollArea, Sense, Stroke, Ui, UiBuilder};
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::Tab;
@@ -28,19 +27,20 @@ use switchyard_view::options::ViewOptions;
 use switchyard_view::scenes::SceneView;
 use switchyard_view::timeline::TimelineView;
 
+pub use self::layout::MIDDLE;
+pub(crate) use self::layout::{ActionsPlace, Layout, LayoutKind, MetricsPlace, ONE_ROW};
 use self::parts::Parts;
 use crate::cards::cards_ui;
+use crate::context_menu::menu_ui;
 use crate::details::details_ui;
 use crate::files::loading_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
 use crate::help::{help_ui, shortcuts_ui};
-use crate::html::{cover_scene, measured_height};
+use crate::html::{self, Region, Slot, room, text};
 use crate::incident::IncidentUi;
 use crate::lab::worksheet_ui;
-use crate::menu::menu_ui;
 use crate::outbox::Outbox;
-use crate::panel_layout::{DETAILS_WIDTH, LayoutKind};
 use crate::scene_panel::scene_panel_ui;
 use crate::script::EditorRoom;
 use crate::tab::TabView;
@@ -99,8 +99,8 @@ pub struct Stage {
 /// The result of drawing the page.
 #[derive(Clone, Debug)]
 pub struct Drawn {
-    /// The area left for the scene.
-    pub free: Rect,
+    /// The area left for the scene, once the browser has reported it.
+    pub free: Option<Rect>,
     pub caption: Option<Rect>,
     /// The room for the script editor, while that is open.
     pub editor: Option<EditorRoom>,
@@ -110,18 +110,11 @@ pub struct Drawn {
 }
 
 /// What the page keeps from one frame to the next.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct PageUi {
     pub incident: IncidentUi,
-    details_width: f32,
-    /// The greatest height of the worksheet in this step and at this width, so that the scene doesn't move with each word.
-    worksheet: (Id, f32),
-}
-
-impl Default for PageUi {
-    fn default() -> Self {
-        PageUi { incident: IncidentUi::default(), details_width: DETAILS_WIDTH, worksheet: (Id::NULL, 120.0) }
-    }
+    /// The width that the visitor has dragged Details to.
+    details_width: Option<f32>,
 }
 
 impl PageUi {
@@ -133,69 +126,59 @@ impl PageUi {
         stage: Stage,
         out: &mut Outbox,
     ) -> Drawn {
-        let parts = Parts::of(self, ctx, view, caption, stage);
-        let (mut free, mut metrics) = (parts.layout.free, parts.layout.metrics);
-        parts.draw_caption();
+        let layout = Layout::of(ctx, view, stage.around.controls, caption.focus.has_strip());
+        let parts = Parts { ctx, view, caption, stage, layout };
+        layout.arrange(ctx);
+        let scene = room(ctx, "small scene").or_else(|| room(ctx, "scene"));
+        let mut free = scene.unwrap_or(ctx.content_rect());
+        parts.draw_top();
         let is_animated = parts.draw_diagrams(&mut free, out);
         self.draw_lesson(&parts, &mut free, out);
-        let timeline = parts.draw_bars(out);
-
-        let no_cards = Cards::default();
-        let cards = parts.cards().unwrap_or(&no_cards);
-        let card_places = parts.place_cards(cards, &mut free, &mut metrics);
-        if let Some(place) = metrics {
-            parts.draw_metrics(place, free);
+        let editor = scene_panel_ui(ctx, view, &layout, &mut free, out);
+        let time_axis = parts.draw_strip(out);
+        if let Some(slot) = layout.cards {
+            cards_ui(ctx, &view.cards, view.legend.by.palette(), slot);
         }
+        parts.draw_metrics();
         self.draw_details(&parts, out);
-        let editor = scene_panel_ui(ctx, view, &parts.layout, &mut free, out);
-        let time_axis = parts.draw_strip(metrics, &mut free, out);
-        parts.draw_timeline(timeline, time_axis, out);
+        parts.draw_bar(time_axis, out);
         parts.draw_add_job(free);
-        cards_ui(ctx, (cards, view.legend.by.palette()), card_places);
         dialogs_ui(ctx, view, out);
-
-        Drawn { free, caption: parts.layout.caption, editor, is_animated }
+        Drawn { free: scene.map(|_| free), caption: room(ctx, "caption"), editor, is_animated }
     }
 
     /// Draws a lab's worksheet, or an incident's cards.
     fn draw_lesson(&mut self, parts: &Parts<'_>, free: &mut Rect, out: &mut Outbox) {
-        let &Parts { ctx, view, contents, layout, .. } = parts;
+        let &Parts { ctx, view, layout, .. } = parts;
         let Some(lab) = &view.lab else { return };
-        if let Some(place) = contents.worksheet.and(layout.worksheet) {
-            self.worksheet_area(ctx, lab, place, parts.has_verdict_strip);
+        if let Some(slot) = layout.worksheet {
+            let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
+            html::arrange(ctx, "data-slider", has_slider && layout.has_header());
+            let has_verdict_strip = layout.kind == LayoutKind::Desktop;
+            Region::Panel.show(ctx, "worksheet", slot, |ui| worksheet_ui(ui, lab, has_verdict_strip));
         }
-        if let Some(investigation) = lab.investigation.as_ref().filter(|_| contents.investigation) {
-            *free = self.incident.ui(ctx, lab, investigation, *free, out);
+        if let Some(investigation) = lab.investigation.as_ref().filter(|_| layout.has_investigation) {
+            *free = self.incident.ui(ctx, lab, investigation, out).unwrap_or(*free);
         }
     }
 
     fn draw_details(&mut self, parts: &Parts<'_>, out: &mut Outbox) {
-        let &Parts { ctx, view, contents, layout, backdrop, .. } = parts;
-        if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
-            // The timeline reaches above the action bar.
-            let place = place.with_max_y(place.bottom() - layout.bar.map_or(0.0, |_| 8.0));
-            let margin = match layout.kind {
-                LayoutKind::Desktop => Margin { left: 8, right: 24, top: 4, bottom: 4 },
-                _ => Margin::ZERO,
-            };
-            area(ctx, "details", place, Frame::new().fill(backdrop).inner_margin(margin), |ui| {
-                paint_card(ui, ui.max_rect());
-                details_ui(ui, view, tab, contents.controls, out);
-                if layout.kind == LayoutKind::Desktop {
-                    self.resize_ui(ui, place);
-                }
-            });
+        let &Parts { ctx, view, layout, .. } = parts;
+        let Some(tab) = view.tab.as_ref().filter(|_| layout.has_details && !view.docks_editor()) else {
+            return;
+        };
+        if let Some(width) = self.details_width {
+            html::arrange(ctx, "--details-width", format_args!("{width:.0}px"));
         }
-    }
-
-    fn worksheet_area(&mut self, ctx: &Context, lab: &LabView, place: Rect, has_strip: bool) {
-        let key = Id::new((&lab.title, &lab.step, lab.note.is_some(), place.width() as u32));
-        panel(ctx, "worksheet", place, |ui| worksheet_ui(ui, key, lab, has_strip));
-        if let Some(height) = measured_height(ctx, key)
-            && (self.worksheet.0 != key || self.worksheet.1 < height)
-        {
-            self.worksheet = (key, height);
-        }
+        Region::Backdrop.show(ctx, "details", Slot::Side, |ui| {
+            html::show(ui, "details", text("div", "").reported_as("details card"));
+            let Some(card) = room(ctx, "details card") else { return };
+            paint_card(ui, card);
+            details_ui(&mut ui.new_child(UiBuilder::new().max_rect(card)), view, tab, layout.controls, out);
+            if layout.kind == LayoutKind::Desktop {
+                self.resize_ui(ui, ui.max_rect());
+            }
+        });
     }
 
     /// The left edge of Details can be dragged.
@@ -210,7 +193,7 @@ impl PageUi {
             );
         }
         if let Some(pointer) = edge.interact_pointer_pos().filter(|_| edge.dragged()) {
-            self.details_width = panel.right() - pointer.x + 4.0;
+            self.details_width = Some(panel.right() - pointer.x + 4.0);
         }
     }
 }
@@ -247,37 +230,4 @@ pub(crate) fn scrolling(ui: &mut Ui, add: &mut dyn FnMut(&mut Ui)) {
     show_scroll_bars(ui);
     let scroll = ScrollArea::vertical().auto_shrink([false, true]).min_scrolled_height(0.0);
     scroll.max_height(ui.available_height()).show_with_keys(ui, add);
-}
-
-pub(crate) fn layer(name: &str) -> LayerId {
-    LayerId::new(Order::Middle, Id::new(name))
-}
-
-/// An opaque area with a line along its top and its left edge.
-pub(crate) fn panel(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&mut Ui)) {
-    let colors = UiColors::of_context(ctx);
-    area(ctx, name, rect, Frame::new().fill(colors.panel), add);
-    let (painter, line) = (ctx.layer_painter(layer(name)), Stroke::new(1.0, colors.line));
-    painter.hline(rect.x_range(), rect.top() + 0.5, line);
-    if rect.left() > 0.0 {
-        painter.vline(rect.left() + 0.5, rect.y_range(), line);
-    }
-}
-
-/// An area that fills its rectangle, and takes no more room whatever is put into it.
-pub(crate) fn area(ctx: &Context, name: &str, rect: Rect, frame: Frame, add: impl FnOnce(&mut Ui)) {
-    area_at(ctx, layer(name), rect, frame, add);
-}
-
-pub(crate) fn area_at(ctx: &Context, layer: LayerId, rect: Rect, frame: Frame, add: impl FnOnce(&mut Ui)) {
-    let area = Area::new(layer.id).order(layer.order).fixed_pos(rect.min).movable(false).constrain(false);
-    area.fade_in(false).show(ctx, |ui| {
-        ui.set_clip_rect(rect);
-        ui.set_min_size(rect.size());
-        ui.painter().rect_filled(rect, 0.0, frame.fill);
-        if frame.fill.is_opaque() {
-            cover_scene(ctx, rect);
-        }
-        add(&mut ui.new_child(egui::UiBuilder::new().max_rect(rect - frame.inner_margin)));
-    });
 }

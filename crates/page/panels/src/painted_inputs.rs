@@ -10,6 +10,7 @@ use crate::control::{
 use crate::focus::slider_key;
 use crate::outbox::Outbox;
 use crate::scene_layout::steps;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
@@ -44,7 +45,7 @@ pub(crate) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) 
     let line = take_top(&mut rest, 18.0).translate(vec2(0.0, 1.0));
     let track = rest.shrink2(vec2(11.0, 0.0)).x_range();
     // A tooltip on the track would cover the chart that it changes.
-    ui.interact(line, ui.id().with(choice.about), Sense::hover()).on_hover_text(choice.about);
+    ui.interact(line, ui.id().with(choice.about), Sense::hover()).tooltip(choice.about);
     let response = ui.interact(rest, ui.id().with(choice.name), Sense::click_and_drag());
     let pointed = response
         .interact_pointer_pos()

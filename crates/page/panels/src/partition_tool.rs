@@ -2,25 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use egui::{
-    Align2, Area, Context, CursorIcon, Frame, Id, Order, Painter, Pos2, Rect, Sense, Shape, Stroke, Vec2,
-};
+use egui::{Area, Context, CursorIcon, Id, Order, Painter, Pos2, Rect, Sense, Shape, Stroke, Vec2};
 use switchyard_actions::mark::Mark;
 use switchyard_controls::intent::{CutDirection, Intent};
 use switchyard_sim::{Command, Endpoint};
 use switchyard_view::layout::stroke::{beyond, is_ring, parted};
 
-use crate::html::{self, group, text};
+use crate::html::{self, Region, Slot, group, text};
 use crate::icons::mark_icon;
 use crate::outbox::Outbox;
-use crate::page::area;
 use crate::ui_colors::UiColors;
 
 /// Pixels between the points of a stroke.
 const STEP: f32 = 4.0;
-const ONE_LINE: Vec2 = Vec2::new(520.0, 46.0);
-/// The most room that the hint takes.
-const HINT: Vec2 = Vec2::new(640.0, 100.0);
 /// A distance in pixels that reaches past the edge of the page.
 const FAR: f32 = 3_000.0;
 
@@ -75,7 +69,7 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
             drawn
         })
         .inner;
-    hint(ctx, free, view, direction, side);
+    hint(ctx, view, direction, side);
 }
 
 /// A dashed arrow that shows the gesture.
@@ -135,13 +129,7 @@ fn paint(
 }
 
 /// Shows instructions or the hosts that the stroke isolates, and the one-way toggle.
-fn hint(
-    ctx: &Context,
-    free: Rect,
-    view: &PenView<'_>,
-    direction: CutDirection,
-    side: Option<BTreeSet<Endpoint>>,
-) {
+fn hint(ctx: &Context, view: &PenView<'_>, direction: CutDirection, side: Option<BTreeSet<Endpoint>>) {
     let sentence = match side {
         Some(side) if !side.is_empty() => words(&(view.name)(&side), direction),
         _ => "Drag a line between hosts, or circle a group of them.".to_owned(),
@@ -155,12 +143,7 @@ fn hint(
     let sentence = group("p", [mark_icon(Mark::Cut, UiColors::of_context(ctx)), text("span", sentence)]);
     let card = group("div.pen-hint", [sentence, one_way, cancel.set("title", "Cancel (Esc)")]);
     // The hint goes over the queue, where it hides no hosts.
-    let room = Align2::CENTER_BOTTOM
-        .align_size_within_rect(HINT.min(free.size() - Vec2::splat(16.0)), free.shrink(8.0));
-    // Labels avoid the area, which has the size of the hint in English.
-    let size = if room.width() >= ONE_LINE.x { ONE_LINE } else { Vec2::new(room.width(), 2.0 * ONE_LINE.y) };
-    let region = Align2::CENTER_BOTTOM.align_size_within_rect(size, room);
-    area(ctx, "pen hint", region, Frame::NONE, |ui| html::show(ui, "pen hint", room, card));
+    Region::Clear.show(ctx, "pen hint", Slot::Scene, |ui| html::show(ui, "pen hint", card));
 }
 
 fn words(side: &str, direction: CutDirection) -> String {

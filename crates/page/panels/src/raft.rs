@@ -27,6 +27,7 @@ use crate::table::{
     INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, plain_heading, read_cell, row_button,
     rows_ui,
 };
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::{GOLD, UiColors};
 use crate::widgets::strong_font;
 
@@ -179,7 +180,7 @@ fn entry_ui(ui: &Ui, view: &LogTable, index: usize, (row, widths): (Rect, Widths
         &format!("Entry {number}"),
         is_selected,
     );
-    if button.on_hover_text(format!("Term {}. {}", entry.id.term, entry.sentence)).clicked() {
+    if button.tooltip(format!("Term {}. {}", entry.id.term, entry.sentence)).clicked() {
         out.push(Intent::SelectEntry((!is_selected).then_some(entry.id)));
     }
     let (font, ink) = if is_selected {
@@ -261,7 +262,7 @@ fn legend_ui(ui: &Ui, mut row: Rect, color: Color32) {
             return;
         }
         let mut cell = take_left(&mut row, width + 12.0);
-        ui.interact(cell, ui.id().with(name), Sense::hover()).on_hover_text(about);
+        ui.interact(cell, ui.id().with(name), Sense::hover()).tooltip(about);
         let at = take_left(&mut cell, 22.0).center() - vec2(1.0, 0.0);
         match holding {
             Some(holding) => paint_holding(ui, at, holding, color),

@@ -1,6 +1,6 @@
 //! Raft by hand: the diagram, the selection's card, and the column beside them. `web/raft.css` lays them out.
 
-use egui::{Context, Frame, Rect, Ui, vec2};
+use egui::{Context, Rect, Ui, vec2};
 use switchyard_actions::words::capitalised;
 use switchyard_controls::intent::{Intent, RaftIntent};
 use switchyard_controls::location::Location;
@@ -9,19 +9,17 @@ use switchyard_view::scenes::StripChart;
 use switchyard_view::scenes::raft::{Card, RaftStage, Target};
 
 use crate::drawing;
-use crate::html::{self, Dialog, Element, group, text};
-use crate::page::area;
+use crate::html::{self, ControlId, Dialog, Element, Menu, MenuId, Region, Slot, group, text};
 use crate::ui_colors::UiColors;
 
 /// Narrower than this, the messages are listed below the logs.
 const NARROW: f32 = 560.0;
 /// From this width on, the leading number has a column.
 const WIDE: f32 = 1_000.0;
-const LOGS: &str = "Logs";
 
 /// In this scene, Details lists the steps so far. Returns the room for the cluster
 /// behind the diagram, which keeps clear of the column's text.
-pub(crate) fn stage_area(
+pub(crate) fn stage_ui(
     ctx: &Context,
     stage: &RaftStage,
     room: Rect,
@@ -30,7 +28,7 @@ pub(crate) fn stage_area(
 ) -> Rect {
     let veil =
         UiColors::of_context(ctx).backdrop.gamma_multiply(if room.width() < WIDE { 1.0 } else { 0.95 });
-    area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
+    Region::Filled(veil).show(ctx, "diagram", Slot::Scene, |ui| {
         let side = if location.details().is_some() {
             Some(history(stage))
         } else {
@@ -41,11 +39,9 @@ pub(crate) fn stage_area(
                 )
             })
         };
-        // The timeline reaches into the bottom of the room.
         html::show(
             ui,
             "raft",
-            room.with_max_y(room.bottom() - 9.0),
             replicas(ui, stage, is_interactive)
                 .with(side)
                 .set_some("data-presenting", location.has_slides().then_some("")),
@@ -90,9 +86,9 @@ fn diagram(ui: &Ui, stage: &RaftStage, room: Rect, is_narrow: bool, is_interacti
     );
     if !is_narrow {
         let more = (!places.hidden.is_empty()).then(|| {
-            let button = text("button", format!("{} more", places.hidden.len()));
-            html::dropdown(ui.ctx(), "messages", button, &|| {
-                places.hidden.iter().map(|position| message_button(stage, *position)).collect()
+            let button = text("button.menu", format!("{} more", places.hidden.len()));
+            Menu::new(MenuId::RaftMessages, "More messages").opened_by(ui.ctx(), button, || {
+                places.hidden.iter().map(|position| message_button(stage, *position).closes_menu()).collect()
             })
         });
         parts.push(group("div.traffic", more).with(bulk_buttons(stage)));
@@ -228,7 +224,7 @@ fn history(stage: &RaftStage) -> Element {
 }
 
 fn editor_ui(ctx: &Context, initial: &str) {
-    let typed = html::value(ctx, LOGS).unwrap_or_else(|| initial.to_owned());
+    let typed = html::value(ctx, ControlId::RaftLogs).unwrap_or_else(|| initial.to_owned());
     let (logs, start) = (Logs::read(&typed), text("button.gold", "Start"));
     let start = if logs.is_err() {
         start.set("aria-disabled", true)
@@ -245,8 +241,8 @@ fn editor_ui(ctx: &Context, initial: &str) {
             "One line for each of 3 to 7 replicas, with its name and the term of each entry, as in “S1: 1 1 2”. All start as followers in the highest term.",
         ),
         text("textarea", initial)
-            .set("aria-label", LOGS)
-            .set("data-sets", LOGS)
+            .set("aria-label", "Logs")
+            .set("data-sets", ControlId::RaftLogs.key())
             .set("rows", 7)
             .set("spellcheck", false),
         group("div", [status]).set("role", "status"),

@@ -19,21 +19,19 @@ impl RealSize {
 
     pub(crate) fn read(ctx: &Context, question: &SizeQuestion, submit: Option<Element>) -> Self {
         const LABEL: &str = "Real number of nodes";
-        // Other files lead to another guess, which gets a new field.
-        let name = format!("real size {}", question.guess.nodes);
+        let id = html::ControlId::RealSize { guess: question.guess.nodes.into() };
         let typed =
-            html::value(ctx, &name).or(question.answer.map(|nodes| nodes.to_string())).unwrap_or_default();
+            html::value(ctx, id).or(question.answer.map(|nodes| nodes.to_string())).unwrap_or_default();
         let nodes = parse_size(question, &typed);
         let problem = nodes.as_ref().err();
-        let field =
-            html::input(LABEL, typed).set("data-sets", &name).set("placeholder", question.guess.nodes);
+        let field = html::input(id, LABEL, typed).set("placeholder", question.guess.nodes);
         let field = field.set("id", Self::ID).set("maxlength", 9).set_some("aria-description", problem);
         let row = group("div.inline", [text("span", LABEL), field])
             .with(submit)
             .with(problem.map(|why| text("p.error", why)));
         let prompt =
             text(if question.answer.is_some() { "p.muted" } else { "p.warning" }, size_prompt(question));
-        let element = group("div.stack", [prompt, row]).set("data-key", &name).set("data-form", "");
-        RealSize { element, nodes, is_edited: html::was_set(ctx, &name) }
+        let element = group("div.stack", [prompt, row]).set("data-key", id.key()).set("data-form", "");
+        RealSize { element, nodes, is_edited: html::was_set(ctx, id) }
     }
 }

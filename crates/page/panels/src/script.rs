@@ -1,34 +1,13 @@
 //! Leaves room for the script editor, which is HTML over the canvas: see `web/shell/script/`.
 
-use egui::{Context, Frame, Rect, Sense, Ui, WidgetInfo, WidgetType};
+use egui::{Context, Rect, Sense, WidgetInfo, WidgetType};
 use switchyard_controls::intent::{Intent, ScriptIntent};
 use switchyard_view::scenes::ScenePanel;
 
-use crate::control::{take_bottom, take_left};
-use crate::html::{self, group, holes, text};
+use crate::html::{self, Element, Region, Slot, group, room, text};
 use crate::lab::has_worksheet;
 use crate::outbox::Outbox;
-use crate::page::{PageView, area, layer};
-use crate::ui_colors::UiColors;
-
-/// What the canvas paints over the editor's room.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct EditorPlace {
-    /// The bounds of the menus, dialogs and tooltips that must show through it.
-    pub hole: Option<Rect>,
-    /// Whether a dialog has all the input.
-    pub is_blocked: bool,
-}
-
-impl EditorPlace {
-    /// Finds what covers the editor's `room` in the egui pass that has just ended.
-    pub fn of(ctx: &Context, room: Rect) -> Self {
-        EditorPlace {
-            hole: holes(ctx, layer("editor"), room).into_iter().reduce(Rect::union),
-            is_blocked: ctx.memory(|memory| memory.top_modal_layer().is_some()),
-        }
-    }
-}
+use crate::page::{ONE_ROW, PageView};
 
 /// The room for the editor and its scores.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -58,43 +37,37 @@ impl PageView {
 }
 
 /// Replaces the actions while the scene follows a job.
-pub(crate) fn way_back_ui(ui: &Ui, room: Rect) {
-    let back = text("button.gold", "Back to your script").sends(&Intent::Script(ScriptIntent::Edit));
-    html::show(ui, "steps", room, group("div.steps", [back]));
+pub(crate) fn way_back() -> Element {
+    group(
+        "div.steps",
+        [text("button.gold", "Back to your script").sends(&Intent::Script(ScriptIntent::Edit))],
+    )
 }
 
-/// Takes the editor's room from `free`, unless it is `docked`.
-pub(crate) fn editor_ui(
-    ctx: &Context,
-    view: &PageView,
-    docked: Option<Rect>,
-    free: &mut Rect,
-    out: &mut Outbox,
-) -> EditorRoom {
-    let (size, frame) = (free.size(), Frame::new().fill(UiColors::of_context(ctx).backdrop));
-    let has_bar = view.lab.is_none() && view.options.controls != switchyard_view::embed::Controls::None;
-    let mut room = EditorRoom { rect: docked.unwrap_or(*free), corner: None, has_bar };
-    let mut covered = room.rect;
-    if docked.is_none() && !view.shows_attempts() {
-        if size.x >= 600.0 {
-            covered = take_left(free, (0.465 * size.x).round());
-            let height = (0.47 * size.y).clamp(230.0, 400.0).min(0.7 * size.y).round();
-            area(ctx, "strip", take_bottom(free, height), frame, |_| {});
-            room.corner = Some(free.size());
-        } else {
-            // The scores and the line to edit have to be in view together, so the racks get a single row.
-            let share = if size.y >= 560.0 && has_bar { 0.64 } else { 0.72 };
-            covered = take_bottom(free, (share * size.y).round());
-            room.rect = covered;
-        }
+/// Returns the editor's room, once the browser has reported it.
+pub(crate) fn editor_ui(ctx: &Context, view: &PageView, out: &mut Outbox) -> Option<EditorRoom> {
+    let slot = match ctx.content_rect().width() {
+        _ if view.docks_editor() => Slot::Side,
+        _ if view.shows_attempts() => Slot::Scene,
+        ONE_ROW.. => Slot::Start,
+        _ => Slot::Below,
+    };
+    if slot == Slot::Start {
+        Region::Backdrop.show(ctx, "scores", Slot::Below, |ui| html::show(ui, "scores", text("div", "")));
     }
-    // This button lets the keyboard pass from the canvas's controls into the editor.
-    area(ctx, "editor", covered, frame, |ui| {
-        let button = ui.interact(covered, ui.id().with("edit"), Sense::click());
+    Region::Backdrop.show(ctx, "editor", slot, |ui| {
+        html::show(ui, "editor", text("div", ""));
+        // This button lets the keyboard pass from the canvas's controls into the editor.
+        let button = ui.interact(ui.max_rect(), ui.id().with("edit"), Sense::click());
         button.widget_info(|| WidgetInfo::labeled(WidgetType::Button, true, "Edit the script"));
         if button.clicked() {
             out.push(Intent::Script(ScriptIntent::Edit));
         }
     });
-    room
+    let (editor, scores) = (room(ctx, "editor")?, room(ctx, "scores"));
+    Some(EditorRoom {
+        rect: scores.map_or(editor, |scores| editor.union(scores)),
+        corner: scores.and(room(ctx, "scene")).map(|scene| scene.size()),
+        has_bar: view.lab.is_none() && view.options.controls != switchyard_view::embed::Controls::None,
+    })
 }

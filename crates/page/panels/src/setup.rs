@@ -3,7 +3,7 @@
 use egui::{Color32, Context, Theme};
 use switchyard_view::embed::{Controls, Surroundings};
 
-use crate::panel_layout::MIDDLE;
+use crate::page::MIDDLE;
 use crate::widgets::medium_font;
 use crate::{UiColors, fonts, style};
 

@@ -11,7 +11,7 @@ pub(crate) fn figure_ui(ui: &Ui, figure: &Figure) {
         Figure::Schedule(view) => schedule(ui, view),
         Figure::Replicas(rows) => group("div.slide-quorums", rows.iter().map(replica_row)),
     };
-    html::show(ui, "figure", ui.max_rect(), content);
+    html::show(ui, "figure", content);
 }
 
 fn schedule(ui: &Ui, view: &Schedule) -> Element {

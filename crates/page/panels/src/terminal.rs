@@ -9,7 +9,7 @@ use crate::access::Accessible;
 use crate::control::{Control, Look, take_right};
 use crate::details::column_in;
 use crate::focus::{is_entered, is_key_pressed_for, is_pressed};
-use crate::html::{self, Element, group, measured_height, text};
+use crate::html::{self, ControlId, Element, group, room, text};
 use crate::outbox::Outbox;
 use crate::ui_colors::UiColors;
 
@@ -38,26 +38,24 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String
     let ui = &mut column_in(ui, "screen", screen.shrink2(vec2(8.0, 5.0)));
     let row = ui.spacing().interact_size.y;
     ui.spacing_mut().item_spacing.y = 0.0;
-    let (whole, key) = (ui.available_rect_before_wrap(), Id::new("terminal output"));
+    let whole = ui.available_rect_before_wrap();
     let most = (whole.height() - row).max(row);
     // The command line follows the output until that fills the panel.
-    let height = measured_height(ui.ctx(), key).map_or(row, |height| height.min(most));
+    let height = room(ui.ctx(), "terminal").map_or(row, |output| output.height().min(most));
     let rect = ui.allocate_space(vec2(whole.width(), height)).1;
-    let content = transcript(view.transcript.trim_end(), highlights).sets("terminal", "");
-    html::show_keyed(
-        ui,
-        "terminal",
-        key,
-        rect,
-        content.set("role", "group").set("aria-label", "Terminal output"),
-    );
+    let output = transcript(view.transcript.trim_end(), highlights).sets(ControlId::Terminal, "");
+    let output =
+        group("div.output-room.scroller", [output]).set("role", "group").set("aria-label", "Terminal output");
+    let corner = rect.min - room(ui.ctx(), "details").unwrap_or(rect).min;
+    let output = output.length("--left", corner.x).length("--top", corner.y).length("--width", rect.width());
+    html::show(ui, "terminal", output.length("--height", most).reported_as("terminal"));
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
         let colors = UiColors::of(ui);
         let (prompt, color) = if view.is_waiting { (WAITING, colors.warn) } else { (PROMPT, colors.info) };
         ui.label(RichText::new(prompt).font(font.clone()).color(color));
         // A click anywhere in the terminal focuses the input.
-        let clicked = html::was_set(ui.ctx(), "terminal")
+        let clicked = html::was_set(ui.ctx(), ControlId::Terminal)
             || ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
         line_ui(ui, view, LineStyle { font, height: 20.0, placeholder: "", takes_focus: true }, clicked, out);
     });

@@ -1,22 +1,19 @@
 //! The timeline along the action bar: a line with marks for what happened. Dragging it goes back in time.
 
-use egui::{Context, CornerRadius, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
+use egui::{Color32, Context, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, vec2};
 use switchyard_controls::intent::Intent;
 use switchyard_view::timeline::TimelineView;
 
 use crate::access;
-use crate::control::SMALLEST_TEXT;
 use crate::focus::slider_key;
+use crate::html::{Element, group, painted_area, place_over_scene, text};
 use crate::icons::paint_mark;
 use crate::outbox::Outbox;
-use crate::page::area_at;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
-use crate::widgets::strong_font;
 
 /// An arrow key moves by this fraction of the run.
 const STEPS: f32 = 100.0;
-/// The height of the bands of terms.
-const BAND: f32 = 19.0;
 /// The height of the terms and job starts that appear above the line.
 const HISTORY: f32 = 34.0;
 /// A click this close to a mark goes to that mark.
@@ -29,18 +26,18 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TimelineView, line: Rect, expand
         expands && !view.counts_steps && ctx.data(|data| data.get_temp(memory)).unwrap_or(false);
     let whole = line.with_min_y(line.top() - if is_expanded { HISTORY } else { 0.0 });
     // It straddles the edge of the action bar, so it lies above its neighbors.
-    area_at(
+    painted_area(
         ctx,
         egui::LayerId::new(egui::Order::Foreground, Id::new("timeline")),
         whole,
-        Frame::NONE,
+        Color32::TRANSPARENT,
         |ui| {
             let colors = UiColors::of(ui);
             let track = line.shrink2(vec2(7.0, 0.0));
             let history = track.translate(vec2(0.0, -HISTORY)).with_max_y(line.top());
             if is_expanded {
                 ui.painter().rect_filled(whole.with_max_y(line.center().y), 0.0, colors.panel);
-                paint_history(ui.painter(), history, view, colors);
+                place_over_scene(ctx, whole.with_max_y(line.top()), terms_and_starts(view, colors));
             }
             paint_line(ui.painter(), track, view, colors);
             let slider = seek_ui(ui, if is_expanded { track.union(history) } else { track }, view, out);
@@ -97,12 +94,9 @@ fn seek_ui(ui: &Ui, timeline: Rect, view: &TimelineView, out: &mut Outbox) -> Re
     if let Some(pointer) = response.hover_pos() {
         let at = share(pointer.x);
         ui.painter().vline(pointer.x, timeline.y_range(), Stroke::new(1.0, colors.muted));
-        response.clone().on_hover_ui_at_pointer(|ui| {
-            ui.label(match near(at) {
-                Some(mark) => mark.words.clone(),
-                None => view.clock_at(at),
-            });
-        });
+        response
+            .clone()
+            .lazy_tooltip(|| near(at).map_or_else(|| view.clock_at(at), |mark| mark.words.clone()));
     }
     response
 }
@@ -128,35 +122,20 @@ fn go_to(view: &TimelineView, to: f32) -> Intent {
 }
 
 /// The terms of the leaders, and below them how many jobs started when.
-fn paint_history(painter: &Painter, timeline: Rect, view: &TimelineView, colors: &UiColors) {
-    let x = |share: f32| timeline.left() + share * timeline.width();
-    let (top, below) = (timeline.top(), timeline.top() + BAND);
-    let span =
-        |from: f32, to: f32| Rect::from_min_max(pos2(x(from), top), pos2(x(to).max(x(from) + 1.0), below));
-    painter.rect_filled(span(0.0, 1.0), CornerRadius::same(2), colors.panel_alt);
-    for band in &view.bands {
-        let rect = span(band.from, band.to);
-        let Some(term) = band.term else {
-            // There was no leader, so a red line replaces the band.
-            painter.hline(rect.x_range(), rect.center().y, Stroke::new(1.5, colors.bad));
-            continue;
+fn terms_and_starts(view: &TimelineView, colors: &UiColors) -> Element {
+    let bands = view.bands.iter().map(|band| {
+        let element = match band.term {
+            Some(term) => {
+                group("b", [text("span", format!("term {term}"))]).set("--color", colors.term(term).to_hex())
+            }
+            None => text("b.leaderless", ""),
         };
-        painter.rect_filled(rect, CornerRadius::ZERO, colors.term(term));
-        let name = painter.layout_no_wrap(format!("term {term}"), strong_font(SMALLEST_TEXT), colors.on_term);
-        if name.size().x + 8.0 < rect.width() {
-            let at = pos2(rect.left() + 4.0, rect.center().y - name.size().y / 2.0);
-            painter.galley(at, name, colors.on_term);
-        }
-    }
-    let part = timeline.width() / view.starts.len().max(1) as f32;
-    for (place, share) in view.starts.iter().enumerate().filter(|(_, share)| **share > 0.0) {
-        let left = timeline.left() + place as f32 * part;
-        let height = 2.0 + share * (timeline.bottom() - below - 5.0);
-        let bar = Rect::from_min_size(pos2(left, below + 1.0), vec2((part - 1.0).max(1.0), height));
-        painter.rect_filled(bar, CornerRadius::ZERO, colors.line_strong);
-    }
-    if let Some(left) = view.left {
-        let ends = [pos2(x(left), timeline.top()), pos2(x(left), timeline.bottom())];
-        painter.extend(egui::Shape::dashed_line(&ends, Stroke::new(1.0, colors.muted), 3.0, 3.0));
-    }
+        element.set("--from", format_args!("{:.4}", band.from)).set("--to", format_args!("{:.4}", band.to))
+    });
+    let left = view.left.map(|left| text("b.branch", "").set("--from", left).set("--to", left));
+    let starts = view.starts.iter().map(|share| text("i", "").set("--share", format_args!("{share:.2}")));
+    group("div.run-history", [group("div", bands).with(left), group("div", starts)])
+        .set("--on-term", colors.on_term.to_hex())
+        .set("aria-hidden", true)
+        .set("data-key", "history")
 }

@@ -14,6 +14,7 @@ use crate::fonts::{MEDIUM, STRONG};
 use crate::icons::{Icon, mark_ui};
 use crate::outbox::Outbox;
 use crate::style::{CARD_RADIUS, CONTROL_RADIUS};
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 
 /// The semibold font.
@@ -73,7 +74,7 @@ pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
 pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
     let mut response = Control::new(words, Look::Raised).size(SMALLEST_TEXT).add(ui).shortcut(&intent);
     if keymap::key_of(&intent).is_some() {
-        response = response.on_hover_text(tooltip(words, &intent));
+        response = response.tooltip(tooltip(words, &intent));
     }
     if response.clicked() {
         out.push(intent);
@@ -102,7 +103,7 @@ pub(crate) fn has_keys(ui: &Ui) -> bool {
 /// A square button with a cross.
 pub(crate) fn close_button_at(ui: &Ui, rect: Rect, name: &str) -> Response {
     let button = Control::icon_only(name, Icon::Close, Look::Quiet).show(ui, ui.unique_id().with(name), rect);
-    button.on_hover_text(tooltip(name, &Intent::Escape)).shortcut(&Intent::Escape)
+    button.tooltip(tooltip(name, &Intent::Escape)).shortcut(&Intent::Escape)
 }
 
 pub(crate) fn paint_swatch(ui: &Ui, rect: Rect, radius: u8, color: Color32) {

@@ -8,6 +8,7 @@ mod tree;
 
 use std::ops::RangeInclusive;
 
+use crate::tooltip::HasTooltip;
 use egui::accesskit::{Action, ActionData, Node, Role};
 use egui::{Response, Ui};
 use switchyard_controls::intent::Intent;
@@ -78,7 +79,7 @@ impl Accessible for Response {
     }
 
     fn explained(self, about: &str) -> Self {
-        self.on_hover_text(about).with_node(|node| node.set_description(about))
+        self.tooltip(about).with_node(|node| node.set_description(about))
     }
 }
 

@@ -8,7 +8,7 @@ use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 use super::{Item, table};
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 19] = [
+const REGIONS: [(&str, &str); 20] = [
     ("navigation", "Navigation"),
     ("caption", "What is happening"),
     ("files", "Your files"),
@@ -23,6 +23,7 @@ const REGIONS: [(&str, &str); 19] = [
     ("editor", "Editor"),
     ("jobs", "Job table"),
     ("strip", "Scene chart"),
+    ("forecast card", "Scene chart"),
     ("metrics", "Metrics"),
     (OTHERS, "Note"),
     ("details", "Details"),

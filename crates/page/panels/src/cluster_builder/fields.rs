@@ -5,6 +5,7 @@ use switchyard_controls::intent::{ClusterBuilderIntent, Intent};
 use switchyard_view::cluster_builder::{Choice, ClusterBuilderView, Input, Row, TeamTable};
 
 use crate::html::{self, Element, group, text};
+use crate::html::{ControlId, MenuId};
 use crate::outbox::Outbox;
 
 pub(super) fn form(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox) -> Vec<Element> {
@@ -12,9 +13,9 @@ pub(super) fn form(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox) -
     let mut fields = |rows: &[Row]| group("div.fields", rows.iter().map(|row| field(ctx, row, out)));
     let mut parts: Vec<_> = view.groups.iter().map(|rows| fields(rows)).collect();
     if view.more.iter().any(|row| row.problem.is_some()) {
-        html::set_value(ctx, MORE.to_owned(), true.to_string());
+        html::set_value(ctx, ControlId::BuilderMore, true);
     }
-    let (more, is_open) = text("button", "").set("aria-label", MORE).disclosure(ctx, MORE);
+    let (more, is_open) = text("button", "").set("aria-label", MORE).disclosure(ctx, ControlId::BuilderMore);
     let more = Element { text: if is_open { "Less" } else { "More" }.to_owned(), ..more };
     let summary = text("p.small", "Checkpoint costs, repair time, spares and other settings");
     parts.push(group("div.line", [more, summary]).set("data-key", MORE));
@@ -30,8 +31,9 @@ fn set(row: &Row, value: &str) -> Intent {
 
 fn field(ctx: &Context, row: &Row, out: &mut Outbox) -> Element {
     let about = row.problem.as_deref().unwrap_or(row.about);
-    out.extend(html::edited(ctx, row.label).map(|typed| set(row, &typed)));
-    let input = || text_field(row.label, &row.text, about).set("aria-invalid", row.problem.is_some());
+    let id = ControlId::BuilderField(&row.key);
+    out.extend(html::edited(ctx, id).map(|typed| set(row, &typed)));
+    let input = || text_field(id, row.label, &row.text, about).set("aria-invalid", row.problem.is_some());
     let named = |title: &str| {
         text("button", title)
             .set("aria-label", format!("{}: {title}", row.label))
@@ -42,7 +44,7 @@ fn field(ctx: &Context, row: &Row, out: &mut Outbox) -> Element {
             let current = choices.iter().find(|choice| choice.value == row.text);
             let button = named(current.map_or("", |choice| &choice.title))
                 .set_some("title", current.map(|choice| &choice.note));
-            vec![html::dropdown(ctx, row.label, button, &|| {
+            vec![html::dropdown(ctx, MenuId::BuilderField(&row.key), row.label, button, || {
                 options(choices, &row.text, &|value| set(row, value))
             })]
         }
@@ -55,11 +57,11 @@ fn field(ctx: &Context, row: &Row, out: &mut Outbox) -> Element {
             vec![group("div.segments", choices.iter().map(segment))]
         }
         Input::Slider { stops, value } => {
-            let name = format!("{} slider", row.label);
-            let chosen = html::edited(ctx, &name).and_then(|index| stops.get(index.parse::<usize>().ok()?));
+            let (id, name) = (ControlId::BuilderSlider(&row.key), format!("{} slider", row.label));
+            let chosen = html::edited(ctx, id).and_then(|index| stops.get(index.parse::<usize>().ok()?));
             out.extend(chosen.map(|stop| set(row, &stop.to_string())));
             vec![
-                html::slider(&name, stops.partition_point(|stop| stop < value), stops.len(), &row.text),
+                html::slider(id, &name, stops.partition_point(|stop| stop < value), stops.len(), &row.text),
                 input(),
             ]
         }
@@ -78,11 +80,15 @@ fn field(ctx: &Context, row: &Row, out: &mut Outbox) -> Element {
         parts.push(teams(ctx, row, table, out));
     }
     parts.extend(row.problem.as_ref().map(|problem| text("p.error", problem)));
-    group("div.field", parts).set("data-key", row.label)
+    group("div.field", parts).set("data-key", &row.key)
 }
 
-pub(super) fn text_field(label: &str, value: &str, about: &str) -> Element {
-    html::input(label, value).controlled().set("title", about).set("maxlength", 400).set("spellcheck", false)
+pub(super) fn text_field(id: ControlId<'_>, label: &str, value: &str, about: &str) -> Element {
+    html::input(id, label, value)
+        .controlled()
+        .set("title", about)
+        .set("maxlength", 400)
+        .set("spellcheck", false)
 }
 
 /// The items of a dropdown.
@@ -107,11 +113,12 @@ fn teams(ctx: &Context, row: &Row, table: &TeamTable, out: &mut Outbox) -> Eleme
     for (index, texts) in table.rows.iter().enumerate() {
         for (column, (heading, about)) in TeamTable::COLUMNS.into_iter().enumerate() {
             let name = format!("Team {}: {heading}", index + 1);
-            if let Some(typed) = html::edited(ctx, &name) {
+            let id = ControlId::TeamCell { team: index, column };
+            if let Some(typed) = html::edited(ctx, id) {
                 out.push(set(row, &edited.edit(index, column, &typed)));
             }
             cells.push(
-                text_field(&name, &texts[column], about)
+                text_field(id, &name, &texts[column], about)
                     .set_some("placeholder", (column == 2).then_some("any")),
             );
         }

@@ -11,6 +11,7 @@ use switchyard_controls::location;
 use switchyard_view::cluster_builder::ClusterBuilderView;
 
 use crate::html::{self, Element, Workspace, group, text};
+use crate::html::{ControlId, MenuId};
 use crate::outbox::Outbox;
 use crate::page::PageView;
 
@@ -32,9 +33,9 @@ pub fn cluster_builder_ui(
     // After the replay check, the files have answered the form, so the settings wait until they are needed.
     if behind.and_then(|page| page.location.workspace()) == Some(location::Workspace::WhatIf) {
         if view.groups.iter().flatten().chain(&view.more).any(|row| row.problem.is_some()) {
-            html::set_value(ctx, SETTINGS.to_owned(), true.to_string());
+            html::set_value(ctx, ControlId::BuilderSettings, true);
         }
-        let (toggle, is_open) = text("button", SETTINGS).disclosure(ctx, SETTINGS);
+        let (toggle, is_open) = text("button", SETTINGS).disclosure(ctx, ControlId::BuilderSettings);
         (headline, shows_settings) = ("What would a change do to your waits?", is_open);
         intro = group(
             "div.intro.inline",
@@ -73,7 +74,13 @@ fn footer(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox) -> Vec<Ele
         ]
     };
     // An intent of the button's own could overtake the last keystroke.
-    parts.extend([html::dropdown(ctx, "share", share, &ways_to_share), start.sets("start", "")]);
-    out.extend(html::was_set(ctx, "start").then_some(Intent::ClusterBuilder(ClusterBuilderIntent::Start)));
+    parts.extend([
+        html::dropdown(ctx, MenuId::BuilderShare, "Share", share, ways_to_share),
+        start.sets(ControlId::BuilderStart, ""),
+    ]);
+    out.extend(
+        html::was_set(ctx, ControlId::BuilderStart)
+            .then_some(Intent::ClusterBuilder(ClusterBuilderIntent::Start)),
+    );
     parts
 }

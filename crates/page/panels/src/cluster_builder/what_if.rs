@@ -8,6 +8,7 @@ use super::answer::answer;
 use super::button;
 use super::fields::{options, text_field};
 use crate::html::{self, Element, group, text};
+use crate::html::{ControlId, MenuId};
 use crate::outbox::Outbox;
 
 pub(super) fn what_if(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox) -> Vec<Element> {
@@ -52,14 +53,13 @@ fn questions(ctx: &Context, view: &QuestionsView, out: &mut Outbox) -> Element {
             .set("aria-current", true),
         None => text("button", "Other").set("aria-label", "Other question"),
     };
-    parts.push(
-        html::dropdown(ctx, "question", other, &|| options(others, current, &ask)).set("data-key", "other"),
-    );
+    parts.push(html::dropdown(ctx, MenuId::Question, "Other questions", other, || {
+        options(others, current, &ask)
+    }));
     if let Some((label, (key, value))) = argument.zip(current.split_once('=')) {
-        // A field of the form may have the same label.
-        const NAME: &str = "argument";
-        out.extend(html::edited(ctx, NAME).map(|typed| ask(&format!("{key}={typed}"))));
-        let field = text_field(label, value, label).set("data-sets", NAME).set("data-key", NAME);
+        let id = ControlId::QuestionArgument;
+        out.extend(html::edited(ctx, id).map(|typed| ask(&format!("{key}={typed}"))));
+        let field = text_field(id, label, value, label).set("data-key", id.key());
         parts.push(field.set_some("data-wide", is_argument_long.then_some("")));
     }
     group("div.chips", parts)

@@ -1,14 +1,14 @@
 //! The row of choices and buttons above the results.
 
-use egui::{Id, Popup, PopupCloseBehavior, Ui, WidgetInfo, WidgetType};
+use egui::{Response, Ui, WidgetInfo, WidgetType};
 use switchyard_controls::intent::{CompareIntent, Intent};
 use switchyard_view::compare::{CompareView, Menu, Stage};
 
 use crate::access::Accessible;
-use crate::control::{Control, Look, menu_choice};
-use crate::focus::KeyboardScroll;
+use crate::control::{Control, Look};
 use crate::outbox::Outbox;
-use crate::widgets::{intent_button, scroll_area, small};
+use crate::painted_menu::{self, menu_choice};
+use crate::widgets::{intent_button, small};
 
 pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
     ui.horizontal_wrapped(|ui| {
@@ -36,34 +36,24 @@ pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
 }
 
 fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
-    dropdown(ui, menu.name, &menu.label, &mut |ui| {
+    dropdown(ui, &menu.label, |ui| {
         ui.label(small(ui, menu.about));
-        for item in &menu.items {
-            let clicked = if menu.multiple {
-                ui.checkbox(&mut { item.chosen }, &item.words).explained(&item.about).clicked()
+        let items = menu.items.iter().map(|item| {
+            let response = if menu.multiple {
+                ui.checkbox(&mut { item.chosen }, &item.words).explained(&item.about)
             } else {
-                choice(ui, item.chosen, &item.words)
+                menu_choice(ui, &item.words, item.chosen)
             };
-            if clicked {
-                out.push(Intent::Compare(item.intent.clone()));
-            }
-        }
+            out.extend(response.clicked().then(|| Intent::Compare(item.intent.clone())));
+            response
+        });
+        items.collect()
     });
-}
-
-/// A menu item that closes its menu. Returns whether it was clicked.
-pub(crate) fn choice(ui: &mut Ui, chosen: bool, words: &str) -> bool {
-    menu_choice(ui, words, chosen).clicked()
 }
 
 /// A button with an arrow, and the menu that it opens.
-pub(crate) fn dropdown(ui: &mut Ui, id: &str, label: &str, items: &mut dyn FnMut(&mut Ui)) {
+pub(super) fn dropdown(ui: &mut Ui, label: &str, items: impl FnOnce(&mut Ui) -> Vec<Response>) {
     let button = Control::new(label, Look::Raised).size(14.0).with_menu().add(ui);
     button.widget_info(|| WidgetInfo::labeled(WidgetType::ComboBox, true, label));
-    let height = ui.ctx().content_rect().height() * 0.45;
-    let popup = Popup::menu(&button).id(Id::new(("compare", id))).gap(4.0);
-    popup.close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
-        ui.set_max_width(300.0);
-        scroll_area(height).show_with_keys(ui, items);
-    });
+    painted_menu::menu(ui, &button, items);
 }

@@ -6,7 +6,7 @@ mod table;
 #[cfg(test)]
 pub(crate) mod tests;
 
-use controls::{choice, controls_ui, dropdown};
+use controls::{controls_ui, dropdown};
 use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
 use plot::{plot_ui, variant_button};
 use switchyard_controls::intent::{CompareIntent, Intent};
@@ -17,6 +17,8 @@ use crate::access::Accessible;
 use crate::drawing;
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
+use crate::painted_menu::menu_choice;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::{copy_button, muted, rule, small, strong};
 
@@ -103,15 +105,18 @@ fn figures_ui(ui: &mut Ui, finished: &Finished, shown: &mut ResultsSelection, ou
     let tables = &finished.results.tables;
     let Some(table) = tables.get(shown.table) else { return };
     ui.horizontal_wrapped(|ui| {
-        dropdown(ui, "table", &format!("Table: {}", table.title), &mut |ui| {
-            for (place, table) in tables.iter().enumerate() {
-                if choice(ui, place == shown.table, &table.title) {
-                    shown.table = place;
-                }
-            }
+        dropdown(ui, &format!("Table: {}", table.title), |ui| {
+            let items = tables
+                .iter()
+                .enumerate()
+                .map(|(index, table)| menu_choice(ui, &table.title, index == shown.table));
+            let items = Vec::from_iter(items);
+            shown.table = items.iter().position(egui::Response::clicked).unwrap_or(shown.table);
+            items
         });
-        dropdown(ui, "about", "How to read this", &mut |ui| {
+        dropdown(ui, "How to read this", |ui| {
             ui.vertical(|ui| ui.add(Label::new(&table.about).wrap()));
+            Vec::new()
         });
     });
     table::table_ui(ui, table);
@@ -137,8 +142,7 @@ fn decisions_ui(
                 [(other, "Show this job", name), (0, "Show it in the baseline", first)]
             {
                 let about = format!("Show job {job} with {name}");
-                if ui.add(variant_button(ui, variant, words)).on_hover_text(&about).named(|| about).clicked()
-                {
+                if ui.add(variant_button(ui, variant, words)).tooltip(&about).named(|| about).clicked() {
                     (shown.variant, shown.share) = (
                         variant,
                         micros.saturating_sub(results.from_micros) as f64

@@ -11,6 +11,7 @@ use super::{ResultsSelection, variant_color};
 use crate::access::{self, Accessible};
 use crate::drawing;
 use crate::outbox::Outbox;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::small;
 
@@ -71,7 +72,7 @@ pub(super) fn plot_ui(
     let mut open = response.clicked();
     if let Some(share) = response.hover_pos().map(|at| pointed(at).1) {
         chart.draw_cursor(&mut canvas, &axes, share, Color::Muted);
-        response.on_hover_cursor(CursorIcon::PointingHand).on_hover_text_at_pointer(readings(share, "\n"));
+        response.on_hover_cursor(CursorIcon::PointingHand).tooltip(readings(share, "\n"));
     }
     drawing::paint(ui, canvas);
     let at = time(shown.share);

@@ -4,11 +4,11 @@ mod screen;
 
 use egui::{Color32, FontFamily, Rect, Theme, Ui};
 use switchyard_controls::intent::Palette;
-use switchyard_drawing::{Canvas, Color, Swatch};
+use switchyard_drawing::{Canvas, Color};
 
 use crate::control::SMALLEST_TEXT;
 use crate::fonts::{MEDIUM, STRONG};
-use crate::html::Cells;
+use crate::html::Painting;
 use crate::ui_colors::{UiColors, ink_on};
 use screen::Fonts;
 
@@ -25,10 +25,10 @@ pub(crate) fn paint(ui: &Ui, canvas: Canvas) {
     screen::paint(ui.painter(), canvas, &fonts(), &|role| color(ui, role));
 }
 
-/// Like `paint`, with its text among the `cells`. Use it wherever the drawing doesn't scroll.
-pub(crate) fn add(cells: &mut Cells<'_>, canvas: Canvas) {
-    let ui = cells.ui;
-    screen::show(cells, canvas, &fonts(), &|role| color(ui, role));
+/// Like `paint`, with its text as the labels of a `painting`. Use it wherever the drawing doesn't scroll.
+pub(crate) fn add(painting: &mut Painting<'_>, canvas: Canvas) {
+    let ui = painting.ui;
+    screen::show(painting, canvas, &fonts(), &|role| color(ui, role));
 }
 
 /// Paints a canvas, using a job's own color for [`Color::Running`].
@@ -51,17 +51,17 @@ pub(crate) fn strip_chart<T>(
     result
 }
 
-/// Like `strip_chart`, with its text among the `cells`.
+/// Like `strip_chart`, with its text as the labels of a `painting`.
 pub(crate) fn add_strip_chart<T>(
-    cells: &mut Cells<'_>,
+    painting: &mut Painting<'_>,
     rect: Rect,
     palette: Palette,
     draw: impl FnOnce(&mut Canvas) -> T,
 ) -> T {
-    let ui = cells.ui;
+    let ui = painting.ui;
     let mut canvas = screen::canvas(ui.painter(), rect, large_fonts());
     let result = draw(&mut canvas);
-    screen::show(cells, canvas, &large_fonts(), &|role| job_color(ui, palette, role));
+    screen::show(painting, canvas, &large_fonts(), &|role| job_color(ui, palette, role));
     result
 }
 
@@ -75,13 +75,6 @@ fn job_color(ui: &Ui, palette: Palette, role: Color) -> Color32 {
         Color::OnAccount(number) => ink_on(UiColors::of(ui).job(palette, number)),
         _ => color(ui, role),
     }
-}
-
-/// Paints a legend that has a place of its own.
-pub(crate) fn paint_legend(ui: &Ui, rect: Rect, items: &[(Swatch, &str)]) {
-    let mut canvas = canvas(ui, rect);
-    switchyard_drawing::legend(&mut canvas, rect.into(), items);
-    paint(ui, canvas);
 }
 
 /// The value of a color in the current theme.

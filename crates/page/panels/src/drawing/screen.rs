@@ -4,7 +4,7 @@ use egui::epaint::{CircleShape, QuadraticBezierShape};
 use egui::{Align, Color32, FontFamily, FontId, Mesh, Painter, Pos2, Stroke, StrokeKind, vec2};
 use switchyard_drawing::{Anchor, Canvas, Color, Dash, Geometry, Point, Shape, outline};
 
-use crate::html::{Cells, group, picture_text};
+use crate::html::{Painting, group, picture_text};
 
 /// The font families for labels.
 #[derive(Clone, Debug)]
@@ -38,7 +38,12 @@ pub(super) fn paint(painter: &Painter, canvas: Canvas, fonts: &Fonts, palette: &
 }
 
 /// Like `paint`, but the text is HTML, so that the browser can translate it.
-pub(super) fn show(cells: &mut Cells<'_>, canvas: Canvas, fonts: &Fonts, palette: &dyn Fn(Color) -> Color32) {
+pub(super) fn show(
+    painting: &mut Painting<'_>,
+    canvas: Canvas,
+    fonts: &Fonts,
+    palette: &dyn Fn(Color) -> Color32,
+) {
     for mut shape in canvas.finish() {
         if let Geometry::Text { size, spans, bounds, anchor, .. } = &mut shape.geometry {
             let anchor = match anchor {
@@ -50,9 +55,9 @@ pub(super) fn show(cells: &mut Cells<'_>, canvas: Canvas, fonts: &Fonts, palette
             let spans = std::mem::take(spans).into_iter().map(|span| {
                 picture_text(&span.text, &fonts.id(*size, span.is_bold), palette(span.color), anchor)
             });
-            cells.label((*bounds).into(), group("span.picture-text", spans).aligned(anchor));
+            painting.label((*bounds).into(), group("span.picture-text", spans).aligned(anchor));
         }
-        paint_shape(cells.ui.painter(), shape, fonts, palette);
+        paint_shape(painting.ui.painter(), shape, fonts, palette);
     }
 }
 

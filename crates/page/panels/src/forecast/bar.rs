@@ -1,6 +1,6 @@
 //! The forecast's controls in the action bar: the search field, the list of pending jobs, and What if.
 
-use egui::{Context, Id, Popup, PopupCloseBehavior, Rect, RectAlign, Ui, vec2};
+use egui::{Context, Id, Popup, PopupCloseBehavior, RectAlign};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
 use switchyard_controls::intent::{ForecastIntent, Intent};
@@ -11,71 +11,58 @@ use switchyard_view::scenes::forecast::ForecastScene;
 
 use super::list::Table;
 use crate::access::Accessible;
-use crate::control::{Control, Look, take_left, take_right, take_top};
+use crate::control::{Control, Look};
 use crate::focus::KeyboardScroll;
-use crate::html::{self, Cells, Element, Menu, group, icon, path, text};
+use crate::html::{self, ControlId, Element, Menu, MenuId, group, icon, layer, path, room, text};
 use crate::outbox::Outbox;
+use crate::page::{ActionsPlace, Layout, MIDDLE};
 use crate::widgets::{muted, scroll_area};
 
-const GAP: f32 = 8.0;
+/// The width of the list in `web/dialogs.css`, which decides its columns.
 const LIST_WIDTH: f32 = 1_060.0;
-const FORM_WIDTH: f32 = 580.0;
 const LONGEST_TEXT: usize = 2_000;
-const QUOTAS: &str = "Quotas";
-const SEARCH: &str = "forecast search";
-const TRY: &str = "try the change";
 
-pub(crate) fn controls_ui(ui: &Ui, scene: &ForecastScene, room: Rect, out: &mut Outbox) {
-    let (ctx, view, mut cells) = (ui.ctx(), &*scene.forecast, Cells::new(ui));
-    let mut row = Rect::from_center_size(room.center(), vec2(room.width().min(620.0), room.height()));
-    let is_stacked = row.height() >= 80.0;
-    let is_tight = !is_stacked && row.width() < 500.0;
-    let field = if is_stacked {
-        take_top(&mut row, (room.height() + GAP) / 2.0).with_max_y(room.center().y - GAP / 2.0)
-    } else {
-        let width = row.width() - if is_tight { 172.0 } else { 288.0 };
-        let field = take_left(&mut row, width);
-        take_left(&mut row, GAP);
-        field
-    };
-    cells.add(field, search_field(scene, field.width()));
-    out.extend(html::edited(ctx, SEARCH).map(|text| Intent::Forecast(ForecastIntent::Find(text))));
-
+pub(crate) fn controls(ctx: &Context, scene: &ForecastScene, layout: &Layout, out: &mut Outbox) -> Element {
+    let view = &*scene.forecast;
+    let is_tight = layout.actions != ActionsPlace::TwoRowsAbove && layout.page.x < MIDDLE;
+    out.extend(
+        html::edited(ctx, ControlId::ForecastSearch).map(|text| Intent::Forecast(ForecastIntent::Find(text))),
+    );
     // Reading what was typed keeps it while What if is closed, so that a change can be adjusted and tried again.
-    let typed = CHANGES.map(|(_, verb, _)| html::value(ctx, &field_name(verb)).unwrap_or_default());
-
-    let what_if = take_right(&mut row, if is_tight { 86.0 } else { 100.0 });
-    take_right(&mut row, GAP);
+    let typed = Vec::from_iter(
+        (0..CHANGES.len()).map(|kind| html::value(ctx, ControlId::ForecastChange(kind)).unwrap_or_default()),
+    );
     let label = match view.answer.as_ref().map(|answer| answer.found as u64) {
         _ if is_tight => "Jobs".to_owned(),
         Some(found) if !view.find.is_empty() => counted(found, "pending job"),
         Some(found @ 3..) => format!("All {}", counted(found, "pending job")),
         _ => "Pending jobs".to_owned(),
     };
-    let list_width = LIST_WIDTH.min(ctx.content_rect().width() - 16.0);
-    let mut add_card = |name, label, rect: Rect, width, items: &mut dyn FnMut() -> Vec<Element>| {
-        let button = Control::new(label, Look::Raised).with_menu().shrunk(ui, rect.width()).html();
-        let anchor = Rect::from_center_size(rect.center(), vec2(width, rect.height()));
-        cells.add(rect, Menu { name, width, items }.card_opened_by(ctx, button, anchor));
-    };
-    add_card("Pending jobs", &label, row, list_width, &mut || match &view.answer {
-        Some(answer) => jobs(ctx, scene, answer, list_width),
+    let button = |label| Control::new(label, Look::Raised).with_menu().html();
+    let list = Menu::card(MenuId::PendingJobs, "Pending jobs").opened_by(ctx, button(&label), || match &view
+        .answer
+    {
+        Some(answer) => jobs(ctx, scene, answer, LIST_WIDTH.min(layout.page.x - 16.0)),
         None => vec![text("p", "There is no forecast yet.")],
     });
-    add_card("What if", "What if", what_if, FORM_WIDTH, &mut || what_if_form(ctx, scene, &typed, out));
-    cells.show("controls");
-    quotas_ui(ui, view, row, list_width);
+    let what_if = Menu::card(MenuId::WhatIf, "What if")
+        .opened_by(ctx, button("What if"), || what_if_form(ctx, scene, &typed, out));
+    group(
+        "div.actions",
+        [group("div.action-row.forecast-controls", [search_field(scene, is_tight), list, what_if])],
+    )
 }
 
 /// Enter selects the job that was found.
-fn search_field(scene: &ForecastScene, width: f32) -> Element {
+fn search_field(scene: &ForecastScene, is_tight: bool) -> Element {
     let view = &scene.forecast;
     let hint = match scene.live.queue_manager() {
-        _ if width < 250.0 => "Find a job",
+        _ if is_tight => "Find a job",
         Some(_) => "Find a job by name or queue",
         None => "Find a job by ID, name or user",
     };
-    let field = html::field(hint).sets(SEARCH, &view.find).controlled().set("data-wide", "");
+    let field =
+        html::field(hint).sets(ControlId::ForecastSearch, &view.find).controlled().set("data-wide", "");
     let select = Intent::Select(view.answer.as_ref().and_then(|answer| answer.job).map(Thing::Job));
     let submit = (!view.is_stale).then(|| text("button", "").sends(&select).set("hidden", ""));
     let lens = icon([path("M6 1.5a4.5 4.5 0 1 0 .01 0zM9.5 9.5l4 4")]);
@@ -84,19 +71,19 @@ fn search_field(scene: &ForecastScene, width: f32) -> Element {
 }
 
 /// A segmented control that remembers its choice while its card is open.
-fn choice(ctx: &Context, name: &str, labels: &[&str]) -> (Element, usize) {
-    let chosen = html::number(ctx, name).filter(|index| *index < labels.len()).unwrap_or(0);
+fn choice(ctx: &Context, id: ControlId<'_>, labels: &[&str]) -> (Element, usize) {
+    let chosen = html::number(ctx, id).filter(|index| *index < labels.len()).unwrap_or(0);
     let segments = labels
         .iter()
         .enumerate()
-        .map(|(index, label)| text("button", *label).sets(name, index).set("aria-pressed", index == chosen));
+        .map(|(index, label)| text("button", *label).sets(id, index).set("aria-pressed", index == chosen));
     (group("div.segments", segments), chosen)
 }
 
 fn jobs(ctx: &Context, scene: &ForecastScene, answer: &Answer, width: f32) -> Vec<Element> {
     let view = &*scene.forecast;
-    let (order, chosen) = choice(ctx, "forecast list", &["Queue order", "Longest waits"]);
-    let quotas = view.queues.as_ref().map(|_| text("button.outlined", QUOTAS).opens_menu(QUOTAS));
+    let (order, chosen) = choice(ctx, ControlId::ForecastOrder, &["Queue order", "Longest waits"]);
+    let quotas = view.queues.as_ref().map(|_| text("button.outlined", "Quotas").opens_menu(MenuId::Quotas));
     let mut tools = group("div.inline", [order]).with(quotas);
     let rows = if answer.found == 0 {
         vec![text(
@@ -118,19 +105,21 @@ fn jobs(ctx: &Context, scene: &ForecastScene, answer: &Answer, width: f32) -> Ve
     vec![tools, group("div.scroller", rows)]
 }
 
-/// The diagram of quotas is painted, as it is in Details.
-fn quotas_ui(ui: &Ui, view: &ForecastView, anchor: Rect, width: f32) {
-    let (ctx, id) = (ui.ctx(), Id::new(QUOTAS));
-    if html::is_menu_open(ctx, QUOTAS) {
+/// The diagram of quotas is painted, as it is in Details. The forecast's HTML would show through it, so that is hidden meanwhile.
+pub(super) fn quotas_ui(ctx: &Context, view: &ForecastView) {
+    let id = Id::new("quotas");
+    if html::is_menu_open(ctx, MenuId::Quotas) {
         html::close_menu(ctx);
         Popup::open_id(ctx, id);
     }
-    let Some((caption, chart)) = view.queues.as_deref() else { return };
-    let anchor = Rect::from_x_y_ranges(ctx.content_rect().x_range(), anchor.y_range());
-    let popup = Popup::new(id, ctx.clone(), anchor, ui.layer_id()).open_memory(None).align(RectAlign::TOP);
-    popup.gap(4.0).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
-        ui.set_width(width - 24.0);
-        scroll_area(anchor.top() - 28.0).show_with_keys(ui, |ui| {
+    let Some(((caption, chart), middle)) = view.queues.as_deref().zip(room(ctx, "middle")) else { return };
+    html::arrange(ctx, "data-covered", Popup::is_id_open(ctx, id));
+    let popup = Popup::new(id, ctx.clone(), middle.center_bottom(), layer("actions"))
+        .open_memory(None)
+        .align(RectAlign::TOP);
+    popup.gap(10.0).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
+        ui.set_width(LIST_WIDTH.min(middle.width() - 16.0) - 24.0);
+        scroll_area(middle.height() - 28.0).show_with_keys(ui, |ui| {
             ui.label(muted(ui, *caption)).heading();
             crate::queues::append(ui, chart);
         });
@@ -159,28 +148,25 @@ fn try_button(tag: &'static str, label: &str, change: Change) -> Element {
     text(tag, label).sends(&Intent::Forecast(ForecastIntent::Try(change))).closes_menu()
 }
 
-fn field_name(verb: &str) -> String {
-    format!("What to {verb}")
-}
-
 /// The form for a typed change. The card closes once the change is accepted.
 fn typed_change(ctx: &Context, scene: &ForecastScene, typed: &[String], out: &mut Outbox) -> Vec<Element> {
-    let (kinds, chosen) = choice(ctx, "forecast change", &CHANGES.map(|change| change.1));
+    let (kinds, chosen) = choice(ctx, ControlId::ForecastChangeKind, &CHANGES.map(|change| change.1));
     let (kind, verb, hint) = CHANGES[chosen];
     let node = scene.live.fleet.nodes().first().filter(|_| kind == ChangeKind::Drain);
     let example = node.and_then(|node| host_list_example(&node.name));
-    let (name, typed) = (field_name(verb), &typed[chosen]);
+    let (id, typed) = (ControlId::ForecastChange(chosen), &typed[chosen]);
     let is_filled = !typed.trim().is_empty();
-    if is_filled && html::was_set(ctx, TRY) {
+    if is_filled && html::was_set(ctx, ControlId::ForecastTry) {
         let change = Change(kind, typed.trim().to_owned());
         if change.check(&scene.live).is_ok() {
             html::close_menu(ctx);
         }
         out.push(Intent::Forecast(ForecastIntent::Try(change)));
     }
-    let field = html::input(&name, typed).set("placeholder", example.as_deref().unwrap_or(hint));
-    let field = field.set("maxlength", LONGEST_TEXT).set("data-key", &name);
-    let submit = text("button", "Try").sets(TRY, "").set("type", "submit");
+    let field = html::input(id, &format!("What to {verb}"), typed)
+        .set("placeholder", example.as_deref().unwrap_or(hint));
+    let field = field.set("maxlength", LONGEST_TEXT).set("data-key", id.key());
+    let submit = text("button", "Try").sets(ControlId::ForecastTry, "").set("type", "submit");
     let submit = submit.set_some("aria-disabled", (!is_filled).then_some(true));
     let problem =
         scene.forecast.problem.as_ref().map(|problem| text("p.error", problem).set("role", "alert"));

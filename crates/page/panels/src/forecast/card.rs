@@ -26,9 +26,8 @@ pub(super) fn card(ctx: &Context, scene: &ForecastScene) -> Element {
     sections.extend(scene.chart.as_ref().map(|_| (Section::Timeline, "Timeline")));
     sections.extend([(Section::Reasons, "Why"), (Section::Assumptions, "Assumptions")]);
     let default = if summary.leads_with_reason && !has_costs { Section::Reasons } else { sections[0].0 };
-    // The visitor's choice lasts until an answer calls for another default.
-    let name = format!("forecast section {}", default as usize);
-    let chosen = html::number(ctx, &name);
+    let id = html::ControlId::ForecastSection { default: default as usize };
+    let chosen = html::number(ctx, id);
     let open = sections
         .iter()
         .map(|section| section.0)
@@ -48,7 +47,7 @@ pub(super) fn card(ctx: &Context, scene: &ForecastScene) -> Element {
         (Section::Assumptions, _) => prose(assumptions(scene, answer)),
     };
     let buttons = sections.iter().map(|&(section, label)| {
-        text("button", label).sets(&name, section as usize).set("aria-pressed", section == open)
+        text("button", label).sets(id, section as usize).set("aria-pressed", section == open)
     });
     let [warning, reason] = summary.caveat;
     let caveat = group("p", [text("b", warning), text("span.muted", format!(" {reason}"))]);

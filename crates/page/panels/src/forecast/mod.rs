@@ -9,35 +9,26 @@ use switchyard_controls::intent::{ForecastIntent, Intent};
 use switchyard_view::forecast::{Answer, ChangeKind, ForecastView, LiveCluster, POLICIES, QUEUE_POLICIES};
 use switchyard_view::scenes::forecast::{ForecastScene, advice, try_label};
 
-pub(crate) use self::bar::controls_ui;
-use crate::control::{take_bottom, take_right, text_size};
-use crate::html::{self, Element, group, label_scene, picture_text, text};
+pub(crate) use self::bar::controls;
+use crate::control::{take_bottom, text_size};
+use crate::html::{self, Element, Slot, group, label_scene, picture_text, text};
+use crate::page::ONE_ROW;
 use crate::scene_panel::block;
 use crate::ui_colors::UiColors;
 use crate::widgets::medium_font;
 
 /// The room below the racks for the names of their partitions.
 const BRACKET_HEIGHT: f32 = 30.0;
-/// The room that the likely start, its chart, the warning and a remedy need on a phone.
-const ANSWER_HEIGHT: f32 = 420.0;
 
 pub(crate) fn forecast_ui(ctx: &Context, scene: &ForecastScene, free: &mut Rect) {
-    let size = free.size();
+    bar::quotas_ui(ctx, &scene.forecast);
     let (lead, rest, card) = (lead(scene), below_lead(scene), card::card(ctx, scene));
     let column = |parts| group("div.forecast-answer", parts).set("aria-busy", scene.forecast.is_stale);
-    if size.x < 600.0 {
-        let height = ANSWER_HEIGHT.min(0.74 * size.y).round();
-        let cards = [column(lead), card, column(rest)];
-        return block(ctx, "forecast", take_bottom(free, height), group("div.cards", cards));
+    if ctx.content_rect().width() < ONE_ROW {
+        return block(ctx, "forecast", Slot::Below, group("div.cards", [column(lead), card, column(rest)]));
     }
-    block(
-        ctx,
-        "forecast",
-        take_right(free, (0.2 * size.x).clamp(200.0, 320.0).round()),
-        column([lead, rest].concat()),
-    );
-    let height = (0.45 * size.y).clamp(170.0, 320.0).min(0.7 * size.y).round();
-    block(ctx, "strip", take_bottom(free, height), card);
+    block(ctx, "forecast", Slot::Side, column([lead, rest].concat()));
+    block(ctx, "forecast card", Slot::Below, card);
     if !scene.partitions.is_empty() && free.height() >= 240.0 {
         take_bottom(free, BRACKET_HEIGHT);
     }

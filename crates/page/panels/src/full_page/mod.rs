@@ -45,7 +45,7 @@ pub fn full_page_ui(ctx: &Context, view: FullPageView<'_>) {
     let page = group("div.page", parts)
         .with((!footer.is_empty()).then(|| group("div.footer", footer)))
         .set("data-key", view.page.link());
-    html::show_overlay(ctx, "page", view.page.title(), true, page);
+    html::show_overlay(ctx, "page", view.page.title(), html::Modality::Page, page);
 }
 
 /// A control that closes the page, so that the effect of its intent can be seen.

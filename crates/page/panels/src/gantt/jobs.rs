@@ -15,6 +15,7 @@ use crate::control::{Control, Look};
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{has_keys, medium_font};
 
@@ -59,7 +60,7 @@ pub(super) fn lanes_ui(
                 if response.clicked() {
                     out.push(Intent::Select(Some(Thing::Job(lane.job))));
                 }
-                response.on_hover_ui_at_pointer(|ui| drop(ui.label(about(&lane))));
+                response.lazy_tooltip(|| about(&lane));
             }
         });
         note_overflow(ui, &shown);

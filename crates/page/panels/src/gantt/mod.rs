@@ -18,6 +18,7 @@ use crate::control::{Control, Look, take_bottom, take_right};
 use crate::details::column_in;
 use crate::icons::paint_mark;
 use crate::outbox::Outbox;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, muted, segmented};
 
@@ -141,7 +142,7 @@ fn legend_ui(ui: &mut Ui, view: &GanttView) {
             }
             ui.painter().galley(rect.min + vec2(20.0, 0.0), label, colors.muted);
             response.widget_info(|| WidgetInfo::labeled(WidgetType::Label, true, name));
-            response.on_hover_text(about);
+            response.tooltip(about);
         }
     });
 }

@@ -11,6 +11,7 @@ use crate::details::column_in;
 use crate::focus::KeyboardScroll;
 use crate::icons::paint_mark;
 use crate::outbox::Outbox;
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{medium_font, paint_hatch, show_scroll_bars};
 
@@ -70,7 +71,7 @@ pub(super) fn lanes_ui(
             }
             (None, None) => return,
         };
-        if response.on_hover_text_at_pointer(text).clicked() {
+        if response.tooltip(text).clicked() {
             out.push(Intent::Select(Some(thing)));
         }
     });

@@ -1,50 +1,12 @@
-//! The logo and the links to each level. Where they don't fit, the middle ones fold.
+//! The logo and the links to each level. If there are many, the middle ones fold.
 
-use egui::{Color32, Context};
+use egui::Context;
 use switchyard_controls::intent::Intent;
 use switchyard_controls::scenes::Scene;
 use switchyard_view::embed::Controls;
 
 use crate::html::{Element, group, path, text};
-use crate::page::PageView;
-use crate::widgets::medium_font;
-
-/// The widths that `web/dialogs.css` gives to the logo, the name beside it, a separator and a folded part.
-const LOGO: f32 = 24.0;
-const WORDMARK: f32 = 88.0;
-const SEPARATOR: f32 = 22.0;
-const FOLDED: f32 = 24.0;
-
-/// Which parts show their names.
-pub(super) struct Folding {
-    has_wordmark: bool,
-    /// This many levels after the place become one link, which leads to the last of them.
-    folded: usize,
-    pub(super) width: f32,
-}
-
-impl Folding {
-    pub(super) fn of(ctx: &Context, crumbs: &[String], room: f32) -> Self {
-        let widths = Vec::from_iter(crumbs.iter().map(|crumb| {
-            let label = ctx.fonts_mut(|fonts| {
-                fonts.layout_no_wrap(crumb.clone(), medium_font(16.0), Color32::PLACEHOLDER)
-            });
-            SEPARATOR + label.size().x.ceil()
-        }));
-        let width = |folded: usize| {
-            let shown: f32 = widths.iter().take(1).chain(widths.iter().skip(1 + folded)).sum();
-            LOGO + shown + if folded > 0 { SEPARATOR + FOLDED } else { 0.0 }
-        };
-        let most = crumbs.len().saturating_sub(2);
-        let folded = (0..most).find(|folded| width(*folded) + WORDMARK <= room).unwrap_or(most);
-        let has_wordmark = width(folded) + WORDMARK <= room;
-        Folding {
-            has_wordmark,
-            folded,
-            width: room.min(width(folded) + if has_wordmark { WORDMARK } else { 0.0 }),
-        }
-    }
-}
+use crate::page::{LayoutKind, ONE_ROW, PageView};
 
 /// The logo, which leads to the first scene.
 pub(crate) fn home_link() -> Element {
@@ -57,9 +19,15 @@ pub(crate) fn home_link() -> Element {
         .set("title", Scene::HOME.title())
 }
 
-pub(super) fn breadcrumb(ctx: &Context, view: &PageView, room: f32) -> Element {
-    let crumbs = &view.breadcrumb;
-    let Folding { has_wordmark, folded, .. } = Folding::of(ctx, crumbs, room);
+pub(super) fn breadcrumb(ctx: &Context, view: &PageView) -> Element {
+    let (crumbs, width) = (&view.breadcrumb, ctx.content_rect().width());
+    // A desktop's headline shares the row.
+    let is_tight =
+        width < ONE_ROW || LayoutKind::of(ctx, Controls::Full) == LayoutKind::Desktop && width < 1_600.0;
+    // The levels up to this index become one link, which leads to the last of them.
+    let folded =
+        if is_tight && crumbs.len() > 2 + usize::from(width >= ONE_ROW) { crumbs.len() - 2 } else { 0 };
+    let has_wordmark = !is_tight || crumbs.len() <= usize::from(width >= 360.0);
     let home = home_link().with(has_wordmark.then(|| text("b", "Switchyard").set("translate", "no")));
     let levels =
         crumbs.iter().enumerate().filter(|(index, _)| !(1..folded).contains(index)).map(|(index, crumb)| {
@@ -79,5 +47,4 @@ pub(super) fn breadcrumb(ctx: &Context, view: &PageView, room: f32) -> Element {
     group("nav.breadcrumb", (view.options.controls == Controls::Full).then_some(home))
         .with(levels)
         .set("aria-label", "Breadcrumb")
-        .set("--room", format!("{room}px"))
 }

@@ -1,35 +1,31 @@
 //! The header's menu. A phone's has Learn, Details and the cluster's settings in place of Present and Shortcuts.
 
-use egui::{Context, Theme, vec2};
+use egui::{Context, Theme};
 use switchyard_actions::words::capitalised;
 use switchyard_controls::intent::{Coloring, Intent, LabIntent};
 
-use super::{HeaderPlaces, details_intent, has_details};
-use crate::html::{self, Element, group, text};
-use crate::page::PageView;
-use crate::panel_layout::LayoutKind;
-
-pub(super) const IS_OPEN: &str = "menu";
-/// The width of `.popup` in `web/dialogs.css`.
-const WIDTH: f32 = 258.0;
+use super::{details_intent, has_details, is_narrow};
+use crate::html::{self, ControlId, Element, Menu, MenuId, group, text};
+use crate::page::{LayoutKind, PageView};
 
 pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
-    if html::value(ctx, IS_OPEN).is_none_or(|is_open| is_open.parse() != Ok(true)) {
+    if !html::is_menu_open(ctx, MenuId::Main) {
         return;
     }
-    let places = HeaderPlaces::of(ctx);
     let has_cluster = view.scene.cover.is_none();
     let mut items = Vec::new();
-    if places.is_narrow {
+    if is_narrow(ctx) {
         items.push(item("Learn", &[Intent::Lab(LabIntent::ShowList)]));
         items.extend(has_details(view).then(|| item("Details", &[details_intent(view)])));
     }
     // A desktop has them in the action bar, unless a lab has taken their place.
-    if has_details(view) && (places.kind != LayoutKind::Desktop || view.lab.is_some()) {
+    if has_details(view)
+        && (LayoutKind::of(ctx, view.options.controls) != LayoutKind::Desktop || view.lab.is_some())
+    {
         items.push(item("Cluster settings", &[Intent::ShowPolicies(true)]));
     }
     items.push(item("Share or export", &[Intent::Share]));
-    if !places.is_narrow || view.location.has_slides() {
+    if !is_narrow(ctx) || view.location.has_slides() {
         let label = if view.location.has_slides() { "Stop presenting" } else { "Present" };
         items.push(item(label, &[Intent::ShowPage(None), Intent::ToggleProjector]));
     }
@@ -39,13 +35,14 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
     items.push(text("hr", ""));
     if has_cluster {
         let colors = Coloring::ALL.map(|by| (by.name(), by == view.legend.by, Intent::ColourBy(by)));
-        items.push(submenu(ctx, "Color by", &colors));
+        items.push(submenu(ctx, ControlId::ColorOptions, "Color by", &colors));
     }
     let is_dark = ctx.theme() == Theme::Dark;
     let captions = text("button", "Captions").sends(&Intent::ToggleCaptions);
     items.extend([
         submenu(
             ctx,
+            ControlId::ThemeOptions,
             "Theme",
             &[("dark", is_dark, Intent::ToggleTheme), ("light", !is_dark, Intent::ToggleTheme)],
         ),
@@ -56,20 +53,18 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
     // A narrow page may be a desktop at high zoom, whose visitor has no other way to turn the shortcuts back on.
     items.push(item("Shortcuts", &[Intent::ToggleHelp]));
     items.extend(view.has_manual.then(|| item("Manual", &[Intent::OpenManual])));
-    let backdrop = text("div.backdrop", "").sets(IS_OPEN, false);
-    let popup = html::popup(places.row.right_bottom() + vec2(-WIDTH, 6.0), backdrop, items);
-    html::show_overlay(ctx, "menu", "Menu", false, popup);
+    Menu::new(MenuId::Main, "Menu").show(ctx, items);
 }
 
 fn item(label: &str, intents: &[Intent]) -> Element {
-    text("button", label).sends_all(intents).sets(IS_OPEN, false)
+    text("button", label).sends_all(intents).closes_menu()
 }
 
 /// A setting that unfolds into its options. Each has a name, whether it is chosen, and the intent that chooses it.
-fn submenu(ctx: &Context, name: &str, options: &[(&str, bool, Intent)]) -> Element {
+fn submenu(ctx: &Context, id: ControlId<'_>, name: &str, options: &[(&str, bool, Intent)]) -> Element {
     let chosen = capitalised(options.iter().find(|option| option.1).map_or("", |option| option.0));
     let button = group("button.menu", [text("span", name), text("span.muted", chosen)]);
-    let (button, is_open) = button.disclosure(ctx, name);
+    let (button, is_open) = button.disclosure(ctx, id);
     let options = options.iter().filter(|_| is_open).map(|(label, is_chosen, intent)| {
         let intents = if *is_chosen { &[] } else { std::slice::from_ref(intent) };
         item(&capitalised(label), intents).set("aria-pressed", is_chosen)

@@ -1,9 +1,9 @@
-//! Drawings as SVG elements. The style sheet decides their size, which `web/shell/text/widgets.mjs` reports back.
+//! Drawings as SVG elements. The style sheet decides their size.
 
 use egui::{Context, Theme};
 use switchyard_drawing::{Canvas, Color, Geometry, Rect, Shape, svg};
 
-use super::{Element, group, text, value};
+use super::{Element, group, room, text};
 use crate::drawing::themed_color;
 
 /// How wide the page's condensed font is at most, compared with Helvetica.
@@ -11,16 +11,13 @@ const STRETCH: f64 = 0.95;
 
 /// A box whose contents depend on its size. It is empty until the browser has measured it.
 pub(crate) fn chart(ctx: &Context, name: &str, draw: &dyn Fn(Canvas) -> Vec<Element>) -> Element {
-    let bounds = value(ctx, name).and_then(|size| {
-        let (width, height) = size.split_once(' ')?;
-        Some(Rect::new(0.0, 0.0, width.parse().ok()?, height.parse().ok()?))
-    });
+    let bounds = room(ctx, name).map(|room| Rect::new(0.0, 0.0, room.width().into(), room.height().into()));
     let contents = bounds.map_or_else(Vec::new, |bounds| {
         let mut canvas = Canvas::new(bounds, STRETCH);
         canvas.tick_font = crate::control::SMALLEST_TEXT.into();
         draw(canvas)
     });
-    group("div.drawing", contents).set("data-key", name).set("data-measures", name)
+    group("div.drawing", contents).set("data-key", name).reported_as(name)
 }
 
 pub(crate) fn svg(ctx: &Context, canvas: Canvas) -> Element {

@@ -1,70 +1,98 @@
-//! A menu that opens from a button on the page. One is open at a time.
+//! The HTML menu. One is open at a time, and `web/shell/text/rooms.mjs` puts it next to its button.
 
-use egui::{Context, Rect};
+use egui::{Context, Pos2};
 use switchyard_controls::intent::Intent;
 
 use super::values::value_if;
-use super::{Element, group, set_value, show_overlay, text};
+use super::{ControlId, Element, MenuId, Modality, group, set_value, show_overlay, text};
 
-/// The name of the value that says which menu is open.
-const OPEN_MENU: &str = "open menu";
-const GAP: f32 = 4.0;
+pub(super) const BLOCK: &str = "menu";
 
 pub(crate) struct Menu<'a> {
-    /// Names the menu for screen readers, and must be unique.
-    pub name: &'a str,
-    pub width: f32,
-    /// Only called while the menu is open.
-    pub items: &'a mut dyn FnMut() -> Vec<Element>,
+    id: MenuId<'a>,
+    /// Its name for screen readers.
+    name: &'a str,
+    tag: &'static str,
 }
 
-impl Menu<'_> {
-    /// The width of a list of short labels.
-    pub(crate) const NARROW: f32 = 258.0;
-    pub(crate) const WIDE: f32 = 304.0;
-
-    /// Makes `button` open the menu, which appears on the side of `anchor` that has more room.
-    pub(crate) fn opened_by(self, ctx: &Context, button: Element, anchor: Rect) -> Element {
-        self.attach(ctx, button, anchor, "div.popup.scroller")
+impl<'a> Menu<'a> {
+    pub(crate) const fn new(id: MenuId<'a>, name: &'a str) -> Self {
+        Menu { id, name, tag: "div.popup.scroller" }
     }
 
-    /// Like `opened_by`, for a card with fields or a table instead of a list of buttons.
-    pub(crate) fn card_opened_by(self, ctx: &Context, button: Element, anchor: Rect) -> Element {
-        self.attach(ctx, button, anchor, "div.dialog.anchored")
+    /// A menu with fields, a table or a text instead of a list of buttons.
+    pub(crate) const fn card(id: MenuId<'a>, name: &'a str) -> Self {
+        Menu { id, name, tag: "div.dialog.anchored" }
     }
 
-    fn attach(self, ctx: &Context, button: Element, anchor: Rect, tag: &'static str) -> Element {
-        let is_open = is_menu_open(ctx, self.name);
-        if is_open {
-            let is_above = anchor.center().y > ctx.content_rect().center().y;
-            let backdrop = text("div.backdrop", "").closes_menu().set("data-closes", "");
-            let menu = group("div.overlay", [backdrop, group(tag, (self.items)())])
-                .length("--x", anchor.left())
-                .length("--y", if is_above { anchor.top() - GAP } else { anchor.bottom() + GAP })
-                .length("--menu-width", self.width)
-                .set("data-above", is_above);
-            show_overlay(ctx, "button menu", self.name, false, menu);
+    /// Makes `button` open the menu. `items` is only called while that is open.
+    pub(crate) fn opened_by(
+        self,
+        ctx: &Context,
+        button: Element,
+        items: impl FnOnce() -> Vec<Element>,
+    ) -> Element {
+        let id = self.id;
+        if is_menu_open(ctx, id) {
+            self.show(ctx, items());
         }
-        let button = button.opens_menu(if is_open { "" } else { self.name });
-        button.set("aria-expanded", is_open).set("data-key", self.name)
+        button.toggles_menu(ctx, id)
+    }
+
+    pub(crate) fn show(self, ctx: &Context, items: Vec<Element>) {
+        let menu = self.html(text("div.backdrop", "").closes_menu(), items);
+        show_overlay(ctx, BLOCK, self.name, Modality::None, menu);
+    }
+
+    /// Shows a menu without a button, whose upper left corner is at `at` if it fits there.
+    pub(crate) fn show_at(self, ctx: &Context, at: Pos2, close: &Intent, items: Vec<Element>) {
+        let menu = self.html(text("div.backdrop", "").sends(close), items);
+        show_overlay(ctx, BLOCK, self.name, Modality::None, menu.length("--x", at.x).length("--y", at.y));
+    }
+
+    fn html(&self, backdrop: Element, items: Vec<Element>) -> Element {
+        let menu = group("div.overlay", [backdrop.set("data-closes", ""), group(self.tag, items)]);
+        menu.set("data-key", self.id.key()).set("data-menu", self.id.key())
     }
 }
 
-pub(crate) fn is_menu_open(ctx: &Context, name: &str) -> bool {
-    value_if(ctx, OPEN_MENU, &|open| open == name).is_some()
+/// A menu for a field of a form. Each of its items closes it.
+pub(crate) fn dropdown(
+    ctx: &Context,
+    id: MenuId<'_>,
+    name: &str,
+    button: Element,
+    items: impl FnOnce() -> Vec<Element>,
+) -> Element {
+    let menu = Menu { id, name, tag: "div.popup.scroller.options-list" };
+    menu.opened_by(ctx, Element { tag: "button.menu", ..button }, || {
+        items().into_iter().map(Element::closes_menu).collect()
+    })
+}
+
+pub(crate) fn is_menu_open(ctx: &Context, id: MenuId<'_>) -> bool {
+    value_if(ctx, ControlId::OpenMenu, &|open| open == id.key()).is_some()
 }
 
 pub(crate) fn close_menu(ctx: &Context) {
-    set_value(ctx, OPEN_MENU.to_owned(), String::new());
+    set_value(ctx, ControlId::OpenMenu, "");
 }
 
 impl Element {
-    pub(crate) fn opens_menu(self, name: &str) -> Self {
-        self.sets(OPEN_MENU, name)
+    pub(crate) fn toggles_menu(self, ctx: &Context, id: MenuId<'_>) -> Self {
+        let is_open = is_menu_open(ctx, id);
+        if is_open { self.closes_menu() } else { self.opens_menu(id) }
+            .set("aria-expanded", is_open)
+            .set("data-opens", id.key())
+            .set("data-key", id.key())
+    }
+
+    pub(crate) fn opens_menu(self, id: MenuId<'_>) -> Self {
+        self.sets(ControlId::OpenMenu, id.key())
     }
 
     pub(crate) fn closes_menu(self) -> Self {
-        self.opens_menu("")
+        self.sets(ControlId::OpenMenu, "")
     }
 }
 

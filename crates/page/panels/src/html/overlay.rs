@@ -5,15 +5,32 @@ use switchyard_controls::intent::Intent;
 
 use super::{Block, Element, group, text};
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Modality {
+    None,
+    /// It replaces the page, but notices and menus still appear above it.
+    Page,
+    /// It is a modal `<dialog>`.
+    Dialog,
+}
+
 /// The empty area puts the block in order among egui's layers, so that a modal one blocks the painted controls below it.
-pub(crate) fn show_overlay(ctx: &Context, name: &'static str, title: &str, is_modal: bool, content: Element) {
+pub(crate) fn show_overlay(
+    ctx: &Context,
+    name: &'static str,
+    title: &str,
+    modality: Modality,
+    content: Element,
+) {
     let area = Area::new(Id::new(name)).order(Order::Foreground).fixed_pos(Pos2::ZERO).interactable(false);
     area.show(ctx, |ui| {
-        if is_modal {
+        if modality != Modality::None {
             ui.memory_mut(|memory| memory.set_modal_layer(ui.layer_id()));
         }
-        let mut block = Block::new(ui, name, Id::new(title), ctx.content_rect(), content);
-        (block.region.role, block.region.name, block.region.rect) = ("dialog", title.to_owned(), block.rect);
+        let mut block = Block::new(ui, name, Id::new(title), content);
+        let region = &mut block.region;
+        (region.role, region.name, region.rect) = ("dialog", title.to_owned(), ctx.content_rect());
+        region.attributes.push(("data-top-layer", (modality == Modality::Dialog).to_string()));
         block.add(ctx);
     });
 }
@@ -40,13 +57,6 @@ impl<'a> Dialog<'a> {
         let backdrop = text("div.backdrop", "");
         let backdrop = if self.has_light_dismiss { backdrop.sends(&self.close) } else { backdrop };
         let content = group("div.overlay.modal", [backdrop, group("div.dialog", [heading]).with(parts)]);
-        show_overlay(ctx, self.name, self.title, true, content);
+        show_overlay(ctx, self.name, self.title, Modality::Dialog, content);
     }
-}
-
-/// A menu whose upper left corner is at `at`, if it fits there. Clicking `backdrop` must close it.
-pub(crate) fn popup(at: Pos2, backdrop: Element, items: Vec<Element>) -> Element {
-    group("div.overlay", [backdrop.set("data-closes", ""), group("div.popup.scroller", items)])
-        .set("--x", format!("{}px", at.x.round()))
-        .set("--y", format!("{}px", at.y.round()))
 }

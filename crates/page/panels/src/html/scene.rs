@@ -2,7 +2,7 @@
 
 use egui::{Context, Id, LayerId, Rect};
 
-use super::cells::{as_label, within};
+use super::painting::{as_label, within};
 use super::{Block, Element};
 use crate::access::Item;
 
@@ -50,8 +50,6 @@ pub(super) fn take_block(ctx: &Context) -> Option<Block> {
     (!placed.is_empty()).then(|| Block {
         name: "scene",
         key: 0,
-        rect,
-        holes: Vec::new(),
         content: within(rect, placed),
         region: Item::scene(rect),
         layer: LayerId::background(),

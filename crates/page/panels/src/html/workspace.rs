@@ -3,12 +3,9 @@
 use egui::Context;
 use switchyard_controls::location;
 
-use super::{Element, group, show_overlay, text, value};
+use super::{Element, Modality, group, show_overlay, text};
 use crate::header::page_header;
 use crate::page::PageView;
-
-/// The name of the value that says which dropdown is open.
-const OPEN_DROPDOWN: &str = "open dropdown";
 
 pub(crate) struct Workspace<'a> {
     /// The name of the dialog's HTML block.
@@ -28,7 +25,7 @@ impl Workspace<'_> {
             ctx,
             self.name,
             title.unwrap_or(self.headline),
-            true,
+            Modality::Page,
             group("div.overlay.workspace", header).with(parts),
         );
     }
@@ -36,23 +33,6 @@ impl Workspace<'_> {
 
 pub(crate) fn pane(name: &str, parts: Vec<Element>) -> Element {
     group("div.pane.scroller", parts).set("role", "group").set("aria-label", name)
-}
-
-/// A button that opens a list of other buttons. Each of those closes the list again.
-pub(crate) fn dropdown(
-    ctx: &Context,
-    name: &str,
-    button: Element,
-    items: &dyn Fn() -> Vec<Element>,
-) -> Element {
-    let is_open = value(ctx, OPEN_DROPDOWN).is_some_and(|open| open == name);
-    let button = button.sets(OPEN_DROPDOWN, if is_open { "" } else { name }).set("aria-expanded", is_open);
-    let mut parts = vec![button];
-    if is_open {
-        parts.push(text("div.backdrop", "").sets(OPEN_DROPDOWN, "").set("data-closes", ""));
-        parts.push(group("div.popup.scroller", items().into_iter().map(|item| item.sets(OPEN_DROPDOWN, ""))));
-    }
-    group("div.dropdown", parts)
 }
 
 /// A progress bar. The share is rounded, because each change sends the whole dialog to the browser.

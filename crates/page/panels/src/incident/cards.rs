@@ -52,14 +52,16 @@ impl Cards<'_> {
     }
 
     fn copy_button(&mut self, card: &Card) -> Element {
-        let (name, now) = (format!("copy {}", card.id), self.ctx.input(|input| input.time));
+        let (id, now) = (html::ControlId::CopyCard(card.id), self.ctx.input(|input| input.time));
         let is_copied = self.copied.is_some_and(|(id, at)| id == card.id && now - at < COPIED_SECS);
         let label = if is_copied { "Copied" } else { "Copy" };
-        if html::was_set(self.ctx, &name) {
-            self.ctx.copy_text(format!("$ {}\n{}", card.command, card.output));
+        if html::was_set(self.ctx, id) {
             *self.copied = Some((card.id, now));
         }
-        text("button.quiet", label).sets(&name, "").set("aria-label", format!("{label}: {}", card.title()))
+        text("button.quiet", label)
+            .sets(id, "")
+            .set("data-copies-quietly", format!("$ {}\n{}", card.command, card.output))
+            .set("aria-label", format!("{label}: {}", card.title()))
     }
 
     fn line(&self, card: &Card, index: usize) -> Element {
@@ -67,7 +69,7 @@ impl Cards<'_> {
         let clue = notebook.clue_at(card.id, index).map(|number| (number, &notebook.clues[number]));
         let repeats = (line.times.len() > 1).then(|| {
             text("button.quiet", format!("{} times", line.times.len()))
-                .disclosure(self.ctx, &format!("repeats {} {index}", card.id))
+                .disclosure(self.ctx, html::ControlId::RepeatedLine { card: card.id, line: index })
         });
         let is_expanded = matches!(repeats, Some((_, true)));
         let printed = line.times.iter().take(if is_expanded { usize::MAX } else { 1 }).map(|time| {

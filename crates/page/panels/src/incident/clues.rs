@@ -5,9 +5,11 @@ use switchyard_controls::intent::InvestigateIntent;
 use switchyard_lessons::incident::{Clue, ClueKind, InvestigationView};
 use switchyard_view::clues::CluePlaces;
 
-use super::{Layout, investigate};
+use super::investigate;
 use crate::html::{Element, group, text};
 
+/// The name of the room for the cluster.
+pub(super) const PICTURE: &str = "incident picture";
 /// The least distance between the centers of two pins.
 const PIN_SPACING: f32 = 26.0;
 
@@ -36,7 +38,7 @@ fn at(element: Element, offset: Vec2) -> Element {
     element.set("--x", format!("{}px", offset.x as i32)).set("--y", format!("{}px", offset.y as i32))
 }
 
-pub(super) fn side(view: &InvestigationView, places: &CluePlaces, layout: &Layout) -> Element {
+pub(super) fn side(view: &InvestigationView, places: &CluePlaces, room: Rect) -> Element {
     let clues = &view.notebook.clues;
     let mut list = text("div.scroller", "");
     for (index, clue) in clues.iter().enumerate() {
@@ -51,11 +53,8 @@ pub(super) fn side(view: &InvestigationView, places: &CluePlaces, layout: &Layou
     }
     list.children
         .extend((!view.is_answered).then(|| text("p.empty", "Pin any line that looks like a clue.")));
-    let tag = if layout.picture.width() < layout.side.width() { "div.clues.strip" } else { "div.clues" };
     let list = group("div.list", [text("h3", "Your clues"), list]);
-    group(tag, [list, picture(view, places, layout.picture)])
-        .set("--width", format!("{}px", layout.picture.width()))
-        .set("--height", format!("{}px", layout.picture.height()))
+    group("div.clues", [list, picture(view, places, room).reported_as(PICTURE)])
 }
 
 fn picture(view: &InvestigationView, places: &CluePlaces, rect: Rect) -> Element {

@@ -4,7 +4,7 @@ mod cards;
 mod clues;
 mod panel;
 
-use egui::{Align2, Context, FontId, Frame, Id, Rect, Stroke, StrokeKind, Ui, UiBuilder, vec2};
+use egui::{Align2, Context, FontId, Id, Rect, Stroke, StrokeKind, Ui, UiBuilder, vec2};
 use switchyard_actions::words::counted;
 use switchyard_controls::intent::{Intent, InvestigateIntent, LabIntent};
 use switchyard_lessons::incident::{InvestigationView, Panel, Place};
@@ -14,15 +14,10 @@ use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::clues::CluePlaces;
 
 use self::cards::Cards;
-use crate::control::{take_bottom, take_left, take_right, take_top};
-use crate::html::{self, Element, group, text};
+use crate::html::{self, Element, Region, Slot, group, room, text};
 use crate::outbox::Outbox;
-use crate::page::area;
 use crate::terminal::{LineStyle, line_ui};
 use crate::ui_colors::UiColors;
-
-/// On a narrower page, the picture and the clues are above the evidence instead of beside it.
-const SIDE_BY_SIDE: f32 = 600.0;
 
 /// What an incident's page keeps from one frame to the next.
 #[derive(Debug, Default)]
@@ -32,50 +27,6 @@ pub struct IncidentUi {
     terminal: (u32, TerminalView),
     /// The card that was copied last, and when.
     copied: Option<(usize, f64)>,
-}
-
-struct Layout {
-    /// `main` and `list` include their margins. With the picture and its margins, they cover the whole room.
-    main: Rect,
-    list: Rect,
-    evidence: Rect,
-    /// The frame around the picture and the clues.
-    side: Rect,
-    picture: Rect,
-}
-
-impl Layout {
-    /// A chain of services needs a wider picture than the cluster alone.
-    fn of(room: Rect, has_chain: bool) -> Self {
-        let (margin, gap) =
-            if room.width() >= 1_000.0 && room.height() >= 400.0 { (24.0, 16.0) } else { (8.0, 8.0) };
-        let mut evidence =
-            Rect::from_min_max(room.min + vec2(margin, gap - 8.0), room.max - vec2(margin, gap));
-        if room.width() >= SIDE_BY_SIDE {
-            let (width, height) = if has_chain {
-                ((room.width() * 0.46).max(350.0), 0.62)
-            } else {
-                ((room.width() * 0.24).max(190.0), 0.44)
-            };
-            let side = take_right(&mut evidence, width.round());
-            evidence.max.x -= gap;
-            let picture = side.with_max_y(side.top() + (side.height() * height).min(side.width()).round());
-            let list = room.with_min_x(side.left()).with_min_y(picture.bottom());
-            Layout { main: room.with_max_x(side.left()), list, evidence, side, picture }
-        } else if has_chain && room.height() >= 420.0 {
-            let side = take_top(&mut evidence, 250.0);
-            evidence.min.y += gap;
-            let mut list = side;
-            let picture = take_top(&mut list, 170.0);
-            Layout { main: room.with_min_y(side.bottom()), list, evidence, side, picture }
-        } else {
-            let side = take_top(&mut evidence, (room.height() * 0.22).clamp(56.0, 150.0).round());
-            evidence.min.y += gap;
-            let mut list = side;
-            let picture = take_left(&mut list, (side.width() * 0.48).round());
-            Layout { main: room.with_min_y(side.bottom()), list, evidence, side, picture }
-        }
-    }
 }
 
 const fn investigate(intent: InvestigateIntent) -> Intent {
@@ -91,43 +42,46 @@ impl IncidentUi {
         }
     }
 
-    /// Fills `room`, and returns the part that is left to the scene.
+    /// Returns the room of the cluster's picture, once the browser has reported it.
     pub(crate) fn ui(
         &mut self,
         ctx: &Context,
         lab: &LabView,
         view: &InvestigationView,
-        room: Rect,
         out: &mut Outbox,
-    ) -> Rect {
-        let (layout, colors) = (Layout::of(room, lab.chain.is_some()), UiColors::of_context(ctx));
-        area(ctx, "evidence", layout.main, Frame::NONE, |ui| {
+    ) -> Option<Rect> {
+        let picture = room(ctx, clues::PICTURE);
+        // A chain of services needs a wider picture than the cluster alone.
+        html::arrange(ctx, "data-incident", if lab.chain.is_some() { "services" } else { "cluster" });
+        Region::Clear.show(ctx, "evidence", Slot::Start, |ui| {
             // The scene is drawn all over the canvas, so everything but the picture has to cover it.
-            let (painter, picture) = (ctx.layer_painter(ui.layer_id()), layout.picture);
-            for cover in [
-                room.with_max_x(picture.left()),
-                room.with_min_x(picture.right()),
-                room.with_max_y(picture.top()),
-                room.with_min_y(picture.bottom()),
-            ] {
-                painter.rect_filled(cover, 0.0, colors.backdrop);
+            if let Some((picture, all)) = picture.zip(room(ctx, "main").map(|main| main.union(ui.max_rect())))
+            {
+                for cover in [
+                    all.with_max_x(picture.left()),
+                    all.with_min_x(picture.right()),
+                    all.with_max_y(picture.top()),
+                    all.with_min_y(picture.bottom()),
+                ] {
+                    ctx.layer_painter(ui.layer_id()).rect_filled(cover, 0.0, UiColors::of(ui).backdrop);
+                }
             }
-            let mut rest = layout.evidence;
-            let height = if rest.height() >= 360.0 { 48.0 } else { 38.0 };
-            let line = (!view.checks.is_empty()).then(|| take_bottom(&mut rest, height));
-            self.evidence_ui(ui, lab, view, rest);
-            if let Some(line) = line {
-                self.command_ui(ui, line.with_min_y(line.top() + 8.0), out);
+            self.evidence_ui(ui, lab, view);
+            if !view.checks.is_empty() {
+                html::show(ui, "command line", text("div", "").reported_as("command line"));
+            }
+            if let Some(line) = room(ctx, "command line") {
+                self.command_ui(ui, line, out);
             }
         });
-        area(ctx, "clues", layout.list, Frame::NONE, |ui| {
-            let content = clues::side(view, &self.places, &layout);
-            html::show(ui, "clues", layout.side, content.set("data-focus-group", "evidence"));
+        Region::SeeThrough.show(ctx, "clues", Slot::Scene, |ui| {
+            let content = clues::side(view, &self.places, picture.unwrap_or(Rect::ZERO));
+            html::show(ui, "clues", content.set("data-focus-group", "evidence"));
         });
-        layout.picture
+        picture
     }
 
-    fn evidence_ui(&mut self, ui: &Ui, lab: &LabView, view: &InvestigationView, rect: Rect) {
+    fn evidence_ui(&mut self, ui: &Ui, lab: &LabView, view: &InvestigationView) {
         let checks = panel::starting_checks(view);
         let mut cards = Cards { ctx: ui.ctx(), view, copied: &mut self.copied };
         let top = panel::panel(&mut cards).set_some("data-reveal", cards.reveal_mark(Place::Top));
@@ -142,7 +96,7 @@ impl IncidentUi {
             group("div.evidence", [checks, list, text("p.unseen", &view.news).set("role", "status")])
                 .with(advice(lab, view))
                 .set("data-focus-group", "evidence");
-        html::show_keyed(ui, "evidence", Id::new(("evidence", &lab.title)), rect, content);
+        html::show_keyed(ui, "evidence", Id::new(("evidence", &lab.title)), content);
     }
 
     fn command_ui(&self, ui: &mut Ui, rect: Rect, out: &mut Outbox) {

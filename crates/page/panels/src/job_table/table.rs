@@ -10,8 +10,6 @@ use switchyard_view::scenes::TableView;
 use crate::html::{self, Element, group, text};
 use crate::ui_colors::{UiColors, ink_on};
 
-/// The name of the value that has the field being edited and its text, as in `B.nodes=5`.
-const TYPED: &str = "job-table-field";
 const PROBLEM_ID: &str = "job-table-problem";
 
 struct Fields<'a> {
@@ -39,7 +37,8 @@ impl Fields<'_> {
 }
 
 pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policies: bool) -> Element {
-    let (table, typed) = (&view.solved.table, html::value(ui.ctx(), TYPED).unwrap_or_default());
+    let (table, typed) =
+        (&view.solved.table, html::value(ui.ctx(), html::ControlId::JobTableField).unwrap_or_default());
     let problem = typed
         .split_once('=')
         .and_then(|(field, value)| Some((field, table.clone().with(field, value).err()?)));
@@ -146,7 +145,7 @@ fn tools(table: &JobTable) -> Element {
     ])
 }
 
-pub(super) fn policies(view: &TableView) -> Element {
+pub(crate) fn policies(view: &TableView) -> Element {
     let (table, means) = (&view.solved.table, &view.solved.means);
     let longest = means.iter().map(|(_, mean)| mean.0).fold(1, u32::max);
     let row = |&(rule, mean): &(Rule, Minutes)| {

@@ -23,6 +23,7 @@ use crate::table::{
     INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, plain_heading, read_cell, row_button,
     row_height, rows_ui,
 };
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::{paint_swatch, strong_font};
 
@@ -240,7 +241,7 @@ fn row_ui(
     }
     let is_clicked = response.clicked();
     if is_cut && !is_open {
-        response.on_hover_text(format!("Job {}, {}\n{}", job.name, job.spec.account, reason()));
+        response.tooltip(format!("Job {}, {}\n{}", job.name, job.spec.account, reason()));
     }
     is_clicked
 }

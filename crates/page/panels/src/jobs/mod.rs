@@ -11,11 +11,13 @@ use switchyard_view::jobs::{JobsView, Search};
 use switchyard_view::scenes::SceneControl;
 
 use crate::access::Accessible;
-use crate::control::{Control, Look, menu, menu_choice, take_right};
+use crate::control::{Control, Look, take_right};
 use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
+use crate::painted_menu::{menu, menu_choice};
 use crate::table::ROOMY;
+use crate::tooltip::HasTooltip;
 use crate::widgets::{muted, rule, search_field};
 
 /// The orders that don't always have a column to click.
@@ -65,7 +67,7 @@ pub(crate) fn tools_ui(
 
     let label = filter.map_or(Tab::Queues.name(), QueueFilter::name);
     let button = chooser(label).show(ui, ui.id().with("filter"), filter_place);
-    menu(&button.with_node(|node| node.set_description(label)), |ui| {
+    menu(ui, &button.with_node(|node| node.set_description(label)), |ui| {
         let mut items = Vec::new();
         let mut choose = |ui: &mut Ui, label: &str, is_chosen| {
             items.push(menu_choice(ui, label, is_chosen));
@@ -93,8 +95,7 @@ pub(crate) fn tools_ui(
         items
     });
 
-    if add_place
-        .is_some_and(|place| add.show(ui, ui.id().with("add"), place).on_hover_text("Add a job").clicked())
+    if add_place.is_some_and(|place| add.show(ui, ui.id().with("add"), place).tooltip("Add a job").clicked())
     {
         intents.extend(page.selected.map(|_| Intent::Select(None)));
         intents.extend(page.options.part.groups().then_some(Intent::FilterQueue(QueueFilter::All)));

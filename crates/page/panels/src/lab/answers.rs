@@ -1,6 +1,6 @@
 //! Whether an answer was right: the verdict on a guess, and the closing question's cards.
 
-use egui::{Rect, Ui};
+use egui::Ui;
 use switchyard_lessons::lab::{LabView, Phrase, Quiz};
 
 use super::steps::step_button;
@@ -24,10 +24,13 @@ pub(super) fn reply(view: &LabView) -> Option<Element> {
 }
 
 /// The verdict in its own strip, above the action bar.
-pub(crate) fn verdict_ui(ui: &Ui, view: &LabView, place: Rect) {
-    if let Some(verdict) = reply(view).filter(|_| view.verdict.is_some()) {
-        html::show(ui, "verdict", place, verdict.in_language_of(view));
-    }
+pub(crate) fn verdict_ui(ui: &Ui, view: &LabView) {
+    let verdict = reply(view).filter(|_| view.verdict.is_some());
+    html::show(
+        ui,
+        "verdict",
+        verdict.map_or_else(|| text("div", ""), |verdict| verdict.in_language_of(view)),
+    );
 }
 
 /// A large button for each answer. Afterward, the same cards show which was chosen and which is correct.

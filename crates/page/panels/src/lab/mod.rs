@@ -11,5 +11,5 @@ mod worksheet;
 pub(crate) use answers::verdict_ui;
 pub(crate) use board::board_ui;
 pub(crate) use diagram::diagram_ui;
-pub(crate) use steps::{exit_ui, has_many_buttons, steps_ui, tools_ui};
+pub(crate) use steps::{exit, has_many_buttons, steps, tools};
 pub(crate) use worksheet::{has_worksheet, worksheet_ui};

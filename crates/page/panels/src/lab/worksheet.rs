@@ -21,7 +21,7 @@ pub(crate) fn has_worksheet(view: &LabView, has_strip: bool) -> bool {
             && view.goals.is_empty())
 }
 
-pub(crate) fn worksheet_ui(ui: &Ui, key: Id, view: &LabView, has_strip: bool) {
+pub(crate) fn worksheet_ui(ui: &Ui, view: &LabView, has_strip: bool) {
     let mut parts = Vec::new();
     if let Some((note, back)) = &view.note {
         parts.push(group(
@@ -55,13 +55,9 @@ pub(crate) fn worksheet_ui(ui: &Ui, key: Id, view: &LabView, has_strip: bool) {
     parts.extend(reading(&view.reading, &view.phrases));
     parts.extend((!view.hint.is_empty()).then(|| text("p.small", view.hint)));
     let content = group(if view.quiz.is_some() { "div.worksheet.quiz" } else { "div.worksheet" }, parts);
-    html::show_keyed(
-        ui,
-        "worksheet",
-        key,
-        ui.max_rect(),
-        content.set("data-focus-group", "step").in_language_of(view),
-    );
+    let key = Id::new((&view.title, &view.step, view.note.is_some()));
+    let content = content.keeps_height(key).set("data-focus-group", "step").in_language_of(view);
+    html::show_keyed(ui, "worksheet", key, content);
 }
 
 fn reading(sources: &[(String, String)], phrases: &Phrases) -> Option<Element> {
@@ -101,8 +97,8 @@ fn goal(words: &str, is_met: bool) -> Element {
 fn measured(ui: &Ui, measured: &Measured, phrases: &Phrases) -> Element {
     let rows: Vec<_> =
         measured.rows.iter().map(|(label, value, _)| vec![label.clone(), value.clone()]).collect();
-    let (button, is_open) =
-        text("button.link", phrases.get(Phrase::ShowCommand)).disclosure(ui.ctx(), "command");
+    let (button, is_open) = text("button.link", phrases.get(Phrase::ShowCommand))
+        .disclosure(ui.ctx(), html::ControlId::LabCommand);
     group("div.well", [text("h3", phrases.get(Phrase::Measured)), text("p", &measured.text)])
         .with(table(&[], &rows))
         .with([button])

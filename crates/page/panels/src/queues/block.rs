@@ -9,6 +9,7 @@ use switchyard_view::queues::{Block, gpu_count};
 
 use super::Choice;
 use crate::control::{paint_note, paint_text, text_width};
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{medium_font, paint_dashed_rect, strong_font};
 
@@ -69,7 +70,7 @@ pub(super) fn ui(ui: &Ui, lane: usize, place: Rect, block: &Block, borrowed_from
     let name =
         || format!("{}, {}, {}", block.label, gpu_count(block.gpus), state_name(block.state, is_borrowed));
     let Some(job) = block.job else {
-        ui.interact(rect, ui.id().with((lane, place.left() as i32)), Sense::hover()).on_hover_text(name());
+        ui.interact(rect, ui.id().with((lane, place.left() as i32)), Sense::hover()).tooltip(name());
         return;
     };
     let response = ui.interact(rect, ui.id().with((lane, job)), Sense::click());
@@ -77,7 +78,7 @@ pub(super) fn ui(ui: &Ui, lane: usize, place: Rect, block: &Block, borrowed_from
     if choice.highlighted() == Some(job) || response.hovered() {
         painter.rect_stroke(rect, RADIUS, Stroke::new(2.0, colors.accent), StrokeKind::Outside);
     }
-    if response.on_hover_ui(|ui| _ = ui.label(name())).clicked() {
+    if response.lazy_tooltip(name).clicked() {
         *choice = Choice { job: (choice.job != Some(job)).then_some(job), step: None };
     }
 }

@@ -9,6 +9,7 @@ use super::Choice;
 use super::block::{self, LEAST_WIDTH, centered, label, note, paint_arrow, paint_box, paint_dashes, places};
 use crate::access::Accessible;
 use crate::control::{take_left, take_right, take_top, text_width};
+use crate::tooltip::HasTooltip;
 use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
@@ -256,7 +257,7 @@ fn pending_ui(
                 colors.muted,
             );
             ui.interact(lane, ui.id().with(("more", index)), Sense::hover())
-                .on_hover_text(format!("{} pending", counted(left as u64, "more job")));
+                .tooltip(format!("{} pending", counted(left as u64, "more job")));
             return;
         }
         let place = take_left(&mut lane, width);

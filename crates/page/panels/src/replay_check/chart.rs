@@ -5,11 +5,12 @@ use switchyard_controls::intent::CheckIntent;
 use switchyard_view::replay_check::Chart;
 
 use super::{button, plot};
+use crate::html::ControlId;
 use crate::html::{self, Element, group, text};
 
 /// What the visitor has selected. One value holds it: the index of a period, or else the number of periods plus that of an outage.
 pub(super) struct Selection {
-    name: String,
+    id: ControlId<'static>,
     periods: usize,
     pub(super) period: Option<usize>,
     pub(super) outage: Option<usize>,
@@ -18,19 +19,18 @@ pub(super) struct Selection {
 impl Selection {
     fn read(ctx: &Context, chart: &Chart) -> Self {
         let (periods, outages) = (chart.periods.len(), chart.outages.len());
-        // Another chart starts without a selection.
-        let name = format!("selection among {periods} and {outages}");
-        let index = html::number(ctx, &name).filter(|index| *index < periods + outages);
+        let id = ControlId::ChartSelection { periods, outages };
+        let index = html::number(ctx, id).filter(|index| *index < periods + outages);
         let outage = index.and_then(|index| index.checked_sub(periods));
-        Selection { name, periods, period: index.filter(|_| outage.is_none()), outage }
+        Selection { id, periods, period: index.filter(|_| outage.is_none()), outage }
     }
 
     pub(super) fn selects_period(&self, control: Element, index: usize) -> Element {
-        control.sets(&self.name, index)
+        control.sets(self.id, index)
     }
 
     pub(super) fn selects_outage(&self, control: Element, index: Option<usize>) -> Element {
-        control.sets(&self.name, index.map(|index| (self.periods + index).to_string()).unwrap_or_default())
+        control.sets(self.id, index.map(|index| (self.periods + index).to_string()).unwrap_or_default())
     }
 }
 
@@ -58,12 +58,9 @@ fn slider(chart: &Chart, selection: &Selection) -> [Element; 2] {
     let current = selection.period.or(chart.miss.as_ref().map(|miss| miss.worst)).unwrap_or(0);
     let reading =
         chart.periods.get(current).map(|one| format!("{}: {}", one.name, one.reading)).unwrap_or_default();
-    let slider = html::slider(&chart.title, current, chart.periods.len(), &reading)
+    let slider = html::slider(selection.id, &chart.title, current, chart.periods.len(), &reading)
         .set("aria-description", format!("Press Enter to open this {} in the scene.", chart.period));
-    [
-        selection.selects_period(slider, current),
-        button("button", "", CheckIntent::Open(current)).set("type", "submit").set("hidden", ""),
-    ]
+    [slider, button("button", "", CheckIntent::Open(current)).set("type", "submit").set("hidden", "")]
 }
 
 /// The error bars, under a line that sums them up or has the values of the selected period.

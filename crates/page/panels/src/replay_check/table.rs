@@ -42,11 +42,11 @@ pub(super) fn gaps(ctx: &Context, view: &CheckView, results: &Results, out: &mut
         let field = RealSize::read(
             ctx,
             question,
-            Some(text("button", "Replay").sets("replay", "").set("type", "submit")),
+            Some(text("button", "Replay").sets(html::ControlId::Replay, "").set("type", "submit")),
         );
         if let Ok(nodes) = field.nodes
             && nodes != question.answer
-            && html::was_set(ctx, "replay")
+            && html::was_set(ctx, html::ControlId::Replay)
         {
             out.extend(
                 [ImportIntent::SetNodes(nodes), ImportIntent::Run(FleetChoice::Derived)].map(Intent::Import),

@@ -1,153 +1,109 @@
 //! The card below the cluster: a chart, its steppers, and the leading number if that has no column.
 
-use egui::{
-    Align, Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2,
-};
+use egui::{Align2, Context, CursorIcon, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
 use switchyard_actions::words::minute;
 use switchyard_controls::intent::{Coloring, Intent};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::scenes::{Choice, Strip, StripButton};
 
 use super::inputs::stepper;
-use super::lead::{ROW_HEIGHT, add_row, row_height};
+use super::lead::lead_row;
 use crate::access::Accessible;
-use crate::action_bar::grid;
-use crate::control::{paint_text, take_bottom, take_left, take_top};
-use crate::html::{Cells, Menu, menu_choice, text};
+use crate::control::paint_text;
+use crate::html::{
+    self, Element, Menu, MenuId, Painting, Region, Slot, group, menu_choice, painting, room, text,
+};
 use crate::outbox::Outbox;
-use crate::page::{PageView, area};
+use crate::page::PageView;
 use crate::painted_inputs::stepped_to;
 use crate::ui_colors::UiColors;
 use crate::widgets::strong_font;
 use crate::{backfill_gap, drawing};
 
-/// The minimum height of a scene that has a strip.
-const LOWEST_SCENE: f32 = 200.0;
-/// In a narrower strip, the steppers go below the chart.
+/// In a narrower chart, parts may be too small for a finger.
 const NARROW: f32 = 440.0;
 /// WCAG's minimum target size.
 const SMALLEST_TARGET: f32 = 24.0;
-const STEPPER_ROW: f32 = 48.0;
 /// An arrow key moves the time by one of this many steps, which is ten minutes of a day.
 const TIME_STEPS: usize = 144;
 
 /// What the page asks of the strip.
 #[derive(Clone, Copy)]
-pub(crate) struct StripRoom {
+pub(crate) struct StripOptions {
     /// Whether backfill's gap takes the place of the scene's own chart.
     pub shows_gap: bool,
     pub has_lead: bool,
     pub is_interactive: bool,
 }
 
-/// Draws the strip at the bottom of `free`, and takes that room from the scene. Returns where the timeline has to be to line
-/// up with the chart.
-pub(crate) fn strip_area(
+/// Returns where the timeline has to be to line up with the chart.
+pub(crate) fn strip_ui(
     ctx: &Context,
     view: &PageView,
-    room: StripRoom,
-    free: &mut Rect,
+    options: StripOptions,
     out: &mut Outbox,
 ) -> Option<Rangef> {
     if let Some(table) = &view.scene.table {
-        return crate::job_table::areas(ctx, (view, table), room, free, out);
+        return crate::job_table::job_table_ui(ctx, (view, table), options, out);
     }
-    let strip = view.scene.strip.as_ref().filter(|_| !room.shows_gap);
-    if free.height() < LOWEST_SCENE || strip.is_none() && !room.shows_gap {
+    if options.shows_gap {
+        Region::Card.show(ctx, "strip", Slot::Below, |ui| {
+            html::show(ui, "strip", backfill_gap::gap(ui, view, options.is_interactive));
+        });
         return None;
     }
-    let (is_narrow, margin) = (free.width() < NARROW, if free.width() < 700.0 { 8.0 } else { 24.0 });
-    let steppers = strip.filter(|_| room.is_interactive).map_or(&[][..], |strip| &strip.steppers);
-    let mut extra = if is_narrow && !steppers.is_empty() { STEPPER_ROW } else { 0.0 };
-    let lead =
-        view.scene.lead.as_ref().filter(|_| {
-            room.has_lead && strip.is_some() && free.height() - extra >= LOWEST_SCENE + ROW_HEIGHT
+    let (strip, mut time_axis) = (view.scene.strip.as_ref()?, None);
+    let steppers = if options.is_interactive { &strip.steppers[..] } else { &[] };
+    Region::Card.show(ctx, "strip", Slot::Below, |ui| {
+        let lead = view.scene.lead.as_ref().filter(|_| options.has_lead);
+        let chart = painting(ui, "strip chart", |painting, rect| {
+            let palette = Coloring::Account.palette();
+            let places = drawing::add_strip_chart(painting, rect, palette, |canvas| strip.chart.draw(canvas));
+            ui.interact(rect, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
+            if let Some(((row, stops), choice)) = places.handle.zip(steppers.last()) {
+                handle_ui(ui, choice, row.into(), &stops, out);
+            }
+            if options.is_interactive && places.buttons.is_empty() {
+                time_axis = seek_ui(ui, strip, places.plot.into(), view.timeline.shown, out);
+            } else if options.is_interactive {
+                add_buttons(painting, &places.buttons, rect.width() < NARROW);
+                time_axis = strip.period.map(|_| Rect::from(places.plot).x_range());
+            }
         });
-    // This allows for the widest padding, because the chart's height decides which one the card gets.
-    let inner_width = free.width() - 2.0 * margin - if margin > 8.0 { 36.0 } else { 20.0 };
-    let lead_height = lead.map_or(0.0, |lead| row_height(ctx, lead, inner_width));
-    extra += lead_height;
-    let share = if lead.is_some() && extra > lead_height { 0.25 } else { 0.36 };
-    let chart = strip.map_or(backfill_gap::HEIGHT, |strip| {
-        let offered = strip.height.min(share * (free.height() - extra)).max(92.0);
-        strip.chart.height(free.width() - 2.0 * margin, offered).round()
-    });
-    let mut card = take_bottom(free, chart + extra + 12.0).shrink2(vec2(margin, 0.0));
-    card.max.y -= 12.0;
-    let mut time_axis = None;
-    area(ctx, "strip", card, Frame::NONE, |ui| {
-        let colors = UiColors::of(ui);
-        ui.painter().rect(card, 9.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
-        let Some(strip) = strip else {
-            return backfill_gap::gap_ui(ui, view, card, room.is_interactive);
-        };
-        let mut rest =
-            card.shrink2(if margin > 8.0 && chart > 120.0 { vec2(18.0, 10.0) } else { vec2(10.0, 6.0) });
-        let mut cells = Cells::new(ui);
-        if let Some(lead) = lead {
-            add_row(&mut cells, lead, take_top(&mut rest, lead_height), room.is_interactive);
-        }
-        if !steppers.is_empty() {
-            add_steppers(&mut cells, steppers, &mut rest, is_narrow);
-        }
-        let palette = Coloring::Account.palette();
-        let places = drawing::add_strip_chart(&mut cells, rest, palette, |canvas| strip.chart.draw(canvas));
-        ui.interact(rest, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
-        if let Some(((row, stops), choice)) = places.handle.zip(steppers.last()) {
-            handle_ui(ui, choice, row.into(), &stops, out);
-        }
-        if room.is_interactive && places.buttons.is_empty() {
-            time_axis = seek_ui(ui, strip, places.plot.into(), view.timeline.shown, out);
-        } else if room.is_interactive {
-            add_buttons(&mut cells, &places.buttons, is_narrow);
-            time_axis = strip.period.map(|_| Rect::from(places.plot).x_range());
-        }
-        cells.show("strip");
+        // Each chart knows how much of a share of the scene's room it can use.
+        let main = room(ctx, "main").unwrap_or(ctx.content_rect());
+        let offered = strip.height.min(if lead.is_some() { 0.26 } else { 0.36 } * main.height()).max(92.0);
+        let chart = chart.length("--chart-height", strip.chart.height(main.width() - 32.0, offered));
+        let card = group("div.strip-card", lead.map(|lead| lead_row(ui, lead, options.is_interactive)))
+            .with((!steppers.is_empty()).then(|| your_job(steppers)))
+            .with([chart]);
+        html::show(ui, "strip", card);
     });
     time_axis
 }
 
 /// The chart has drawn the buttons, so these only tint the one that is pointed at.
-fn add_buttons(cells: &mut Cells<'_>, buttons: &[StripButton], is_narrow: bool) {
+fn add_buttons(painting: &mut Painting<'_>, buttons: &[StripButton], is_narrow: bool) {
     let places = || buttons.iter().map(|button| Rect::from(button.rect));
     let button = |name: &str| text("button.chart-button", "").set("aria-label", name).set("title", name);
     let intents = |button: &StripButton| Vec::from_iter((!button.is_selected).then(|| button.intent.clone()));
     // On a phone, parts that are too small for a finger become the items of a menu.
     if is_narrow && places().any(|place| place.size().min_elem() < SMALLEST_TARGET) {
         let (name, all) = ("Choose from the chart", places().fold(Rect::NOTHING, Rect::union));
-        let items = &mut || {
-            buttons.iter().map(|one| menu_choice(&one.name, one.is_selected, &intents(one))).collect()
-        };
-        return cells
-            .add(all, Menu { name, width: Menu::WIDE, items }.opened_by(cells.ui.ctx(), button(name), all));
+        let items =
+            || buttons.iter().map(|one| menu_choice(&one.name, one.is_selected, &intents(one))).collect();
+        return painting
+            .add(all, Menu::new(MenuId::ChartParts, name).opened_by(painting.ui.ctx(), button(name), items));
     }
     for (index, one) in buttons.iter().enumerate() {
         let element = button(&one.name).sends_all(&intents(one)).set("aria-pressed", one.is_selected);
-        cells.add(one.rect.into(), element.set("data-key", index));
+        painting.add(one.rect.into(), element.set("data-key", index));
     }
 }
 
-/// Adds the steppers, and removes the space that they use from `rest`.
-fn add_steppers(cells: &mut Cells<'_>, steppers: &[Choice], rest: &mut Rect, is_narrow: bool) {
-    let (ui, count, has_names) = (cells.ui, steppers.len(), rest.width() >= 720.0);
-    let places = if is_narrow {
-        let row = take_bottom(rest, STEPPER_ROW);
-        grid(row.with_min_y(row.top() + 4.0), count, count)
-    } else {
-        let mut column = take_left(rest, if has_names { 236.0 } else { 136.0 });
-        let divider = take_left(rest, if has_names { 40.0 } else { 16.0 });
-        ui.painter().vline(divider.center().x, divider.y_range(), Stroke::new(1.0, UiColors::of(ui).line));
-        if column.height() >= 116.0 {
-            cells.add(take_top(&mut column, 32.0), text("h2", "Your job"));
-        }
-        grid(column, count, 1)
-    };
-    for (choice, mut place) in steppers.iter().zip(places) {
-        if has_names {
-            cells.note(take_left(&mut place, 88.0), Align::Min, choice.name);
-        }
-        cells.add(place, stepper(choice, !has_names).set("data-key", choice.name));
-    }
+fn your_job(steppers: &[Choice]) -> Element {
+    let steppers = steppers.iter().map(|choice| stepper(choice, true));
+    group("div.steppers", [text("h2", "Your job")]).with(steppers).set("data-key", "steppers")
 }
 
 /// The handle snaps to `stops`. It takes no focus, because its stepper does the same.

@@ -23,13 +23,13 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
         BoardContent::Exercise(exercise) => exercise::board(ui, exercise),
         // A double-click on Time out would spend two moves, so this board doesn't repeat clicks.
         BoardContent::Raft(board) => {
-            return html::show(ui, "board", ui.max_rect(), raft::board(ui, board, view.is_open));
+            return html::show(ui, "board", raft::board(ui, board, view.is_open));
         }
         BoardContent::Sheet(sheet) => sheet::board(ui, sheet, view.is_open),
         BoardContent::Slots(slots) => slots::board(ui, slots, view.is_open),
         BoardContent::Faults(faults) => faults::board(faults, view.is_open),
     };
-    html::show(ui, "board", ui.max_rect(), content.repeats());
+    html::show(ui, "board", content.repeats());
 }
 
 /// Gives an element the color that the job with this index has in the scene, when that is colored by job.

@@ -6,18 +6,18 @@ use switchyard_view::diagram::all_reduce::{AllReduceView, Interconnect};
 
 use super::placements::{step_bar, step_legend};
 use crate::control::{Control, Look};
-use crate::html::{self, Cells};
+use crate::html::{self, Painting};
 
 /// How long the fastest all-reduce takes on the screen, and for how long the picture moves, in seconds.
 const FASTEST_SECS: f64 = 1.4;
 const PLAYS_SECS: f64 = 28.0;
 
 /// Returns whether the picture is moving.
-pub(super) fn all_reduce_ui(cells: &mut Cells<'_>, canvas: &mut Canvas, view: &AllReduceView) -> bool {
+pub(super) fn all_reduce_ui(painting: &mut Painting<'_>, canvas: &mut Canvas, view: &AllReduceView) -> bool {
     let (mut rect, is_wide) = (canvas.bounds, !canvas.is_narrow());
     let (size, line) = (canvas.text_size(), canvas.line_height());
     let mut footer = rect.take_bottom(if is_wide { 30.0 } else { 26.0 });
-    let (elapsed, is_playing) = clock(cells, footer.take_right(64.0), view.sides.len());
+    let (elapsed, is_playing) = clock(painting, footer.take_right(64.0), view.sides.len());
     step_legend(canvas, footer.limit_height(line));
     let fastest = view.sides.iter().map(|side| side.secs).fold(f64::MAX, f64::min);
     let steps = view.sides.iter().filter_map(|side| side.step.as_ref());
@@ -56,21 +56,21 @@ pub(super) fn all_reduce_ui(cells: &mut Cells<'_>, canvas: &mut Canvas, view: &A
 }
 
 /// The seconds that the picture has played, whether it is playing, and the button for that. With reduced motion, it starts paused.
-fn clock(cells: &mut Cells<'_>, button: Rect, sides: usize) -> (f64, bool) {
-    const PLAYS: &str = "the animation plays";
-    let (ui, id) = (cells.ui, Id::new(("all-reduce", sides)));
+fn clock(painting: &mut Painting<'_>, button: Rect, sides: usize) -> (f64, bool) {
+    let (ui, id) = (painting.ui, Id::new(("all-reduce", sides)));
     let (pass, delta) = (ui.ctx().cumulative_pass_nr(), ui.input(|input| input.unstable_dt.min(0.25)));
     let kept = ui.data(|data| data.get_temp::<(u64, f64, bool)>(id)).filter(|(drawn, ..)| drawn + 1 >= pass);
     let (_, mut elapsed, mut is_playing) =
         kept.unwrap_or((0, 0.2 * FASTEST_SECS, ui.style().animation_time > 0.0));
-    if let Some(plays) = html::edited(ui.ctx(), PLAYS) {
+    if let Some(plays) = html::edited(ui.ctx(), html::ControlId::LabAnimation) {
         (elapsed, is_playing) =
             (if elapsed >= PLAYS_SECS { 0.0 } else { elapsed }, plays.parse() == Ok(true));
     }
     let (name, text) =
         if is_playing { ("Pause the animation", "Pause") } else { ("Play the animation", "Play") };
-    let control = Control::new(name, Look::Raised).label(text).size(14.0).html();
-    cells.add(button.into(), control.sets(PLAYS, !is_playing).set("data-key", PLAYS));
+    let control = Control::new(name, Look::Raised).label(text).html();
+    painting
+        .add(button.into(), control.sets(html::ControlId::LabAnimation, !is_playing).set("data-key", "play"));
     elapsed += if is_playing { f64::from(delta) } else { 0.0 };
     is_playing &= elapsed < PLAYS_SECS;
     ui.data_mut(|data| data.insert_temp(id, (pass, elapsed, is_playing)));

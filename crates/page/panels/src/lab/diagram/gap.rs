@@ -10,7 +10,7 @@ use switchyard_view::diagram::gap::{Block, BlockKind, Candidate, GapView, LIMIT_
 use crate::access;
 use crate::control::{Control, Look, take_top};
 use crate::focus::{is_pressed, slider_key};
-use crate::html::Cells;
+use crate::html::Painting;
 use crate::outbox::Outbox;
 
 struct Chart<'a> {
@@ -19,7 +19,7 @@ struct Chart<'a> {
     view: &'a GapView,
 }
 
-pub(super) fn gap_ui(cells: &mut Cells<'_>, canvas: &mut Canvas, view: &GapView, out: &mut Outbox) {
+pub(super) fn gap_ui(painting: &mut Painting<'_>, canvas: &mut Canvas, view: &GapView, out: &mut Outbox) {
     let mut rect = Rect::from(canvas.bounds);
     let queue_height = (rect.height() * 0.32).clamp(if view.resize.is_some() { 66.0 } else { 0.0 }, 160.0);
     let queue = take_top(&mut rect, queue_height);
@@ -35,7 +35,7 @@ pub(super) fn gap_ui(cells: &mut Cells<'_>, canvas: &mut Canvas, view: &GapView,
     let mut chart = Chart { canvas, gantt, view };
     chart.nodes();
     match &view.resize {
-        Some((job, nodes)) => chart.resize_ui(cells, queue, job, nodes, out),
+        Some((job, nodes)) => chart.resize_ui(painting, queue, job, nodes, out),
         None => chart.queue(queue),
     }
 }
@@ -203,13 +203,13 @@ impl Chart<'_> {
     /// The job's bar as a slider, where it would land, and the button that tries the new limit.
     fn resize_ui(
         &mut self,
-        cells: &mut Cells<'_>,
+        painting: &mut Painting<'_>,
         room: Rect,
         job: &Candidate,
         nodes: &[usize],
         out: &mut Outbox,
     ) {
-        let ui = cells.ui;
+        let ui = painting.ui;
         let height = (room.height() / 2.0).min(44.0);
         let mut rest = room.with_min_y(room.center().y - height);
         let (header, row) =
@@ -268,8 +268,8 @@ impl Chart<'_> {
         let button = button.with_min_x((button.right() - 120.0).max(room.left() - 24.0));
         let text = format!("Try {limit:.0} min");
         let look = if (limit - job.limit).abs() < 1.0 { Look::Raised } else { Look::Gold };
-        let control = Control::new(&text, look).shrunk(ui, button.width()).html();
-        cells.add(button, control.sends(&job.set_limit(limit)).set("data-key", "try"));
+        let control = Control::new(&text, look).html();
+        painting.add(button, control.sends(&job.set_limit(limit)).set("data-key", "try"));
         if response.has_focus() && is_pressed(ui, Key::Enter) {
             out.push(job.set_limit(limit));
         }

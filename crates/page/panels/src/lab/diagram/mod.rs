@@ -21,7 +21,7 @@ use switchyard_view::diagram::DiagramView;
 
 use crate::access::Accessible;
 use crate::drawing;
-use crate::html::Cells;
+use crate::html::{self, Painting, painting, text};
 use crate::outbox::Outbox;
 
 /// The maximum width of a diagram. Lines that are any longer are hard to follow.
@@ -30,6 +30,10 @@ const WIDEST: f32 = 1_120.0;
 /// Returns whether the diagram is moving by itself, and so needs another frame.
 pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) -> bool {
     let room = ui.max_rect();
+    if !room.is_positive() {
+        html::show(ui, "diagram text", text("div", ""));
+        return false;
+    }
     // The timeline reaches into the bottom of the room.
     let mut rect = room
         .shrink2(vec2(if room.width() < 600.0 { 10.0 } else { 24.0 }, 4.0))
@@ -41,11 +45,10 @@ pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) -> b
     if let DiagramView::Queues(Some(view)) = view {
         let mut inside = ui.new_child(UiBuilder::new().max_rect(rect.shrink2(vec2(0.0, 6.0))));
         crate::queues::show(&mut inside, view, None);
-        return false;
     }
-    let mut cells = Cells::new(ui);
-    let is_moving = add(&mut cells, rect, view, out);
-    cells.show("diagram text");
+    let mut is_moving = false;
+    let labels = painting(ui, "diagram picture", |painting, _| is_moving = add(painting, rect, view, out));
+    html::show(ui, "diagram text", labels);
     is_moving
 }
 
@@ -56,26 +59,29 @@ fn canvas(ui: &Ui, rect: Rect) -> Canvas {
     canvas
 }
 
-fn add(cells: &mut Cells<'_>, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool {
-    let ui = cells.ui;
+fn add(painting: &mut Painting<'_>, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool {
+    let ui = painting.ui;
     let (mut canvas, mut is_moving) = (canvas(ui, rect), false);
     match view {
-        DiagramView::Gap(view) => gap::gap_ui(cells, &mut canvas, view, out),
+        DiagramView::Gap(view) => gap::gap_ui(painting, &mut canvas, view, out),
         DiagramView::Gpus(view) => gpus::draw(&mut canvas, view),
-        DiagramView::Queues(_) => canvas.note(canvas.bounds, Align::Center, "There are no queues to show."),
+        DiagramView::Queues(Some(_)) => {}
+        DiagramView::Queues(None) => {
+            canvas.note(canvas.bounds, Align::Center, "There are no queues to show.")
+        }
         DiagramView::Replicas(view) => raft::draw(&mut canvas, view),
         DiagramView::Shares(view) => shares::draw(&mut canvas, view),
         DiagramView::Timelines(view) => timelines::draw_strips(&mut canvas, view),
         DiagramView::Progress(view) => timelines::draw_progress(&mut canvas, view),
         DiagramView::Placements(view) => placements::draw(&mut canvas, view),
-        DiagramView::AllReduce(view) => is_moving = all_reduce::all_reduce_ui(cells, &mut canvas, view),
+        DiagramView::AllReduce(view) => is_moving = all_reduce::all_reduce_ui(painting, &mut canvas, view),
         DiagramView::Mig(view) => mig::mig_ui(ui, &mut canvas, view),
         DiagramView::Lease(view) => lease::draw(&mut canvas, view),
         DiagramView::Boxes(view) => boxes::draw(&mut canvas, view),
         DiagramView::Demand(view) => demand::draw(&mut canvas, view),
-        DiagramView::Slider(view) => slider::slider_ui(cells, rect, view, out),
+        DiagramView::Slider(view) => slider::slider_ui(painting, rect, view, out),
         DiagramView::Bars(view) => bars::draw(&mut canvas, view),
     }
-    drawing::add(cells, canvas);
+    drawing::add(painting, canvas);
     is_moving
 }

@@ -11,7 +11,7 @@ use switchyard_view::diagram::sweep::SweepChart;
 use super::series::{series_color, series_line};
 use crate::control::{take_left, take_top};
 use crate::focus::slider_key;
-use crate::html::Cells;
+use crate::html::Painting;
 use crate::outbox::Outbox;
 use crate::{access, drawing};
 
@@ -33,8 +33,13 @@ fn take_picture(rect: &mut egui::Rect, view: &SweepChart) -> Option<egui::Rect> 
     })
 }
 
-pub(super) fn slider_ui(cells: &mut Cells<'_>, mut rect: egui::Rect, view: &SweepChart, out: &mut Outbox) {
-    let (ui, sweep, chosen) = (cells.ui, &view.sweep, &view.sweep.points[view.sweep.chosen]);
+pub(super) fn slider_ui(
+    painting: &mut Painting<'_>,
+    mut rect: egui::Rect,
+    view: &SweepChart,
+    out: &mut Outbox,
+) {
+    let (ui, sweep, chosen) = (painting.ui, &view.sweep, &view.sweep.points[view.sweep.chosen]);
 
     let picture = take_picture(&mut rect, view);
     let (mut canvas, chart) = (super::canvas(ui, rect), line_chart(view));
@@ -44,7 +49,7 @@ pub(super) fn slider_ui(cells: &mut Cells<'_>, mut rect: egui::Rect, view: &Swee
         canvas.rect("divider", divider, 0.0).fill(Color::Divider, 1.0);
     }
     if let Some((picture, room)) = view.picture.as_ref().zip(picture) {
-        super::add(cells, room, picture, out);
+        super::add(painting, room, picture, out);
     }
     let is_low = rest.height < 250.0;
     let title = rest.take_bottom(line);
@@ -94,7 +99,7 @@ pub(super) fn slider_ui(cells: &mut Cells<'_>, mut rect: egui::Rect, view: &Swee
     draw_track(&mut canvas, Rect { top: track.top, height: track.height, ..plot.area }, plot.x(knob.x));
     let value = Label::middle(plot.x(knob.x), title.center().y).size(size + 1.0).shrinking().nudged();
     canvas.label("value", value.plain(&format!("{}: {}", sweep.label, knob.label), Color::Leader));
-    drawing::add(cells, canvas);
+    drawing::add(painting, canvas);
 }
 
 /// A line for each series. Its name includes its value at the slider.

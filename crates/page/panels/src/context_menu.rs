@@ -4,7 +4,7 @@ use egui::Context;
 use switchyard_controls::intent::Intent;
 use switchyard_view::menu::MenuView;
 
-use crate::html::{popup, show_overlay, text};
+use crate::html::{Menu, MenuId, text};
 
 pub(crate) fn menu_ui(ctx: &Context, view: &MenuView) {
     let mut items = Vec::new();
@@ -17,7 +17,6 @@ pub(crate) fn menu_ui(ctx: &Context, view: &MenuView) {
                 .set_some("aria-keyshortcuts", act.key.as_ref())
         }));
     }
-    let backdrop = text("div.backdrop", "").sends(&Intent::ShowMenu(None));
     let title = view.groups.first().map_or("Menu", |group| &group.title);
-    show_overlay(ctx, "context menu", title, false, popup(view.at.into(), backdrop, items));
+    Menu::new(MenuId::Context, title).show_at(ctx, view.at.into(), &Intent::ShowMenu(None), items);
 }

@@ -1,0 +1,70 @@
+// Tells the app where the layout has put the scene, Details, the charts and the regions, and puts a menu next to its button.
+
+import { element, find } from '../elements.mjs';
+
+const MENU_GAP = 4;
+
+const controls = element('controls');
+const layout = find('#controls > .layout', HTMLElement);
+/** CSS pixels for each logical one. It is zero until the app has shown its first page. */
+let scale = 0;
+let reported = '';
+let width = 0;
+let isDue = false;
+
+new ResizeObserver(measureSoon).observe(layout);
+controls.addEventListener('scroll', measureSoon, true);
+
+/** @param {number} next CSS pixels for each logical one */
+export function setScale(next) {
+  if (next !== scale) controls.style.setProperty('--scale', String(next));
+  scale = next;
+}
+
+/** All changes within one task share a single pass of layout. */
+export function measureSoon() {
+  if (!isDue && scale) queueMicrotask(measure);
+  isDue = scale > 0;
+}
+
+function measure() {
+  isDue = false;
+  keepHeights();
+  const origin = layout.getBoundingClientRect();
+  /** Left, top, right and bottom, in logical pixels. @param {Element} part */
+  const edges = (part) => {
+    const { left, top, right, bottom } = part.getBoundingClientRect();
+    return [left - origin.x, top - origin.y, right - origin.x, bottom - origin.y].map((length) => Math.round(length / scale));
+  };
+  const rooms = [...controls.querySelectorAll('[data-room]')].map((room) => /** @type {const} */ ([room.getAttribute('data-room'), edges(room)]));
+  const json = JSON.stringify(rooms.filter(([, [left, top, right, bottom]]) => left < right && top < bottom));
+  if (json !== reported) window.wasmBindings.switchyard_html('rooms', '', json);
+  reported = json;
+  placeMenu(edges);
+}
+
+/** At one width of the page, an element with `data-keeps-height` only gets taller. */
+function keepHeights() {
+  const all = /** @type {NodeListOf<HTMLElement>} */ (layout.querySelectorAll('[data-keeps-height]'));
+  if (width !== layout.offsetWidth) all.forEach(forgetHeight);
+  width = layout.offsetWidth;
+  for (const one of all) one.style.setProperty('--kept-height', `${one.offsetHeight}px`);
+}
+
+/** @param {HTMLElement | SVGElement} node */
+export function forgetHeight(node) {
+  node.style.removeProperty('--kept-height');
+}
+
+/** A menu opens on the side of its button that has more room. @param {(part: Element) => number[]} edges */
+function placeMenu(edges) {
+  const menu = controls.querySelector('[data-menu]');
+  if (!(menu instanceof HTMLElement)) return;
+  const button = [...controls.querySelectorAll('[data-opens]')].find((one) => one.getAttribute('data-opens') === menu.dataset.menu && !one.closest('[inert]'));
+  if (!button) return;
+  const [left, top, right, bottom] = edges(button);
+  const isAbove = top + bottom > layout.offsetHeight;
+  menu.dataset.above = String(isAbove);
+  const lengths = { x: left, y: isAbove ? top - MENU_GAP : bottom + MENU_GAP, 'button-width': right - left };
+  for (const [name, length] of Object.entries(lengths)) menu.style.setProperty(`--${name}`, `${length}px`);
+}
