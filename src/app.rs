@@ -1,16 +1,17 @@
 //! A frame, from a click to the picture.
 //!
-//! 1. [`input`] turns keys, clicks and calls from scripts into intents. Each intent becomes one command, with one owner.
-//! 2. [`navigation`] owns where the visitor is, and [`driver`] owns the run and advances it.
+//! 1. [`input`] turns keys, clicks and calls from scripts into intents. Each intent becomes one command.
+//! 2. [`navigation`] hands that to its owner, and [`driver`] advances the run.
 //! 3. [`views`] derives plain data from the world, and chooses the caption.
-//! 4. [`output`] draws that data. A panel never changes anything: it returns intents for the next frame.
+//! 4. [`output`] shows that data. A panel never changes anything: it returns intents for the next frame.
 //!
-//! [`features`] such as labs take part in several of these stages, and [`platform`] connects all of them to the browser.
+//! The folders are layers, and each may only use those before it: [`platform`], [`state`], [`driver`], [`features`],
+//! [`views`], [`navigation`], [`output`], [`input`] and [`host`]. `cargo xtask tidy` checks that.
 
+use bevy::ecs::schedule::ScheduleLabel;
 use bevy::prelude::*;
 
-use crate::features::export;
-use crate::{driver, features, input, navigation, output, platform, views};
+use crate::{driver, features, host, input, navigation, output, platform, state, views};
 
 /// The stages of a frame, in order.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -18,10 +19,6 @@ pub(crate) enum AppSystems {
     /// Devices, panels and scripts send intents.
     Input,
     /// Those intents are carried out, in their order.
-    ApplyInput,
-    /// Labs, slides and scheduler scripts take their turn, and send intents of their own.
-    RunLessons,
-    /// The remaining intents are carried out.
     ApplyIntents,
     /// The world advances within its budget.
     Simulate,
@@ -60,6 +57,28 @@ pub(crate) enum BeforeSimulate {
     OpenLink,
 }
 
+/// The steps of [`AppSystems::Simulate`], in their order.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Simulating {
+    Advance,
+    ChooseTwin,
+    CatchUp,
+    FollowRun,
+    UpdateScene,
+}
+
+/// The turn of labs, slides and scheduler scripts. They get one in each frame, and one for each command that is theirs.
+#[derive(ScheduleLabel, Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Lessons;
+
+/// The system set that draws the page. Overlays are drawn after it.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Drawing;
+
+/// The system set that renders the scene and panels at the end of a frame.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Painting;
+
 /// Whether the page has been visible since the last frame, meaning neither in a hidden tab nor scrolled out of view.
 #[derive(Resource, PartialEq)]
 pub(crate) struct PageVisible(pub(crate) bool);
@@ -71,8 +90,6 @@ pub(crate) fn plugin(app: &mut App) {
         Update,
         (
             AppSystems::Input,
-            AppSystems::ApplyInput,
-            AppSystems::RunLessons,
             AppSystems::ApplyIntents,
             AppSystems::Simulate,
             AppSystems::Gather,
@@ -82,7 +99,7 @@ pub(crate) fn plugin(app: &mut App) {
             AppSystems::Publish,
         )
             .chain()
-            .run_if(not(export::is_waiting)),
+            .run_if(not(driver::capture::is_waiting)),
     );
     app.configure_sets(
         Update,
@@ -111,8 +128,22 @@ pub(crate) fn plugin(app: &mut App) {
             .chain()
             .in_set(AppSystems::Input),
     );
+    app.configure_sets(
+        Update,
+        (
+            Simulating::Advance,
+            Simulating::ChooseTwin,
+            Simulating::CatchUp,
+            Simulating::FollowRun,
+            Simulating::UpdateScene,
+        )
+            .chain()
+            .in_set(AppSystems::Simulate),
+    );
     app.add_plugins((
         platform::plugin,
+        state::plugin,
+        host::plugin,
         input::plugin,
         navigation::plugin,
         driver::plugin,

@@ -18,10 +18,12 @@
 mod app;
 mod driver;
 mod features;
+mod host;
 mod input;
 mod navigation;
 mod output;
 mod platform;
+mod state;
 #[cfg(test)]
 mod tests;
 mod views;

@@ -9,7 +9,7 @@
 //! During playback without input, the panels are laid out about ten times per second. From 30× on, the scene usually
 //! follows the simulation in every fourth frame, while animations run in every frame.
 
-use crate::output::render::SLOW_FRAME_SECS;
+use switchyard_cluster3d::render::quality::SLOW_FRAME_SECS;
 
 /// The largest share of a frame that the app uses. The rest is for the browser.
 const MAX_SHARE: f64 = 0.75;

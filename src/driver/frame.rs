@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use bevy::time::TimeSystems;
 
 use super::budget::Budget;
-use crate::output::render::Painting;
+use crate::app::Painting;
 use crate::platform::clock::Instant;
 
 /// The budget per frame during a seek. While the visitor waits for a seek, getting there matters more than the frame rate.

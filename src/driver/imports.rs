@@ -7,7 +7,7 @@ use std::time::Duration;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_actions::intent_error::IntentError;
-use switchyard_controls::intent::{CompareIntent, ImportIntent, Intent, Tab};
+use switchyard_controls::intent::{self, CompareIntent, ImportIntent, Intent, Tab};
 use switchyard_engine::import::{Answer, Play, Request};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::scenario_file;
@@ -18,15 +18,15 @@ use switchyard_sim::{LateStart, World as SimWorld};
 use switchyard_view::import::FileList;
 use switchyard_workload::demand::Demand;
 
+use super::Simulation;
 use super::new_run::{self, Start};
 use super::reading::Reading;
-use super::{Notice, Simulation};
-use crate::features::labs::DroppedLab;
-use crate::input::intents::IntentMessage;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::clock::Instant;
-use crate::platform::idle::request_frames;
-use crate::platform::redraw::RedrawState;
+use crate::platform::frames::request_frames;
+use crate::state::messages::{DroppedLab, IntentMessage, Notice};
+use crate::state::redraw::RedrawState;
+use switchyard_view::export::Export;
 
 /// Bounds on the work per frame, in seconds. The budget is half of the previous frame's duration.
 const BUDGET_SECS: (f64, f64) = (0.012, 0.05);
@@ -276,7 +276,7 @@ fn hand_on(imports: &mut Imports, answer: Result<Answer, String>, out: &mut Outp
         }
         (Purpose::Export(name), Err(why)) => out.tell(format!("Can't export {name}: {why}.")),
         (Purpose::Save, Ok(Answer::Prepared(source))) => {
-            if let Err(why) = crate::features::export::save_scenario(&out.browser, &source) {
+            if let Err(why) = save_scenario(&out.browser, &source) {
                 out.tell(why);
             }
         }
@@ -339,4 +339,15 @@ fn show(simulation: &mut Simulation, source: RunSource, world: SimWorld, start: 
     out.intents.write_batch(then.into_iter().map(IntentMessage));
     let next = Simulation::started(source, world, start).in_implied_scene();
     simulation.replace(next);
+}
+
+/// Saves the scenario of a loaded run that hasn't started, and its jobs if they are a separate file.
+pub(crate) fn save_scenario(browser: &Browser, source: &RunSource) -> Result<(), String> {
+    let export = Export::of(source, &source.loaded_world().map_err(|error| error.to_string())?);
+    let offered = export.rows(false).into_iter().flat_map(|row| row.files);
+    for file in offered.filter(|file| matches!(file, intent::File::Scenario | intent::File::Jobs)) {
+        let bytes = &export.bytes(*file, None)?;
+        browser.run(Command::Save { name: &export.name(*file), mime: file.format().1, bytes });
+    }
+    Ok(())
 }

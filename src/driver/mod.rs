@@ -1,19 +1,20 @@
 //! Drives the simulation: advances it within the frame's budget, carries out commands, and starts new runs.
 
 mod budget;
+pub(crate) mod capture;
 mod check_cost;
 mod clip_replay;
 mod detour;
 mod discarded;
 mod frame;
 mod imports;
+mod last_restart;
 mod memory;
 mod new_run;
 mod outage;
 mod playback;
 mod reading;
 mod run;
-mod scene_update;
 mod scenes;
 mod start_over;
 mod swap;
@@ -24,7 +25,8 @@ use bevy::prelude::*;
 pub(crate) use check_cost::CheckCost;
 pub(crate) use clip_replay::ClipReplay;
 pub(crate) use frame::FrameCost;
-pub(crate) use imports::{Purpose, offer_file, offer_stored};
+pub(crate) use imports::{Purpose, offer_file, offer_stored, save_scenario};
+pub(crate) use last_restart::LastRestart;
 pub(crate) use memory::MemoryWatch;
 pub(crate) use new_run::start_requested_run;
 pub(crate) use playback::Playback;
@@ -45,9 +47,10 @@ use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
 pub(crate) use transport::control_playback;
 
-use crate::app::{AppSystems, InputSource};
-use crate::navigation::modes::LinkState;
+use crate::app::{InputSource, Simulating};
 use crate::platform::browser::{Browser, Command};
+use crate::state::messages::Notice;
+use crate::state::modes::LinkState;
 
 /// Starts another run, before the next intents are carried out.
 #[derive(Message, Clone, Debug)]
@@ -58,10 +61,6 @@ pub(crate) struct StartRun {
     /// Whether to pause on reaching `at`.
     pub(crate) paused: bool,
 }
-
-/// A message for the user about a rejected intent or a result.
-#[derive(Message, Clone, Debug, PartialEq)]
-pub(crate) struct Notice(pub(crate) String);
 
 /// The displayed run and its associated state.
 #[derive(Resource)]
@@ -205,6 +204,11 @@ impl Simulation {
         &self.timeline
     }
 
+    /// What the scene is built from, and its builder.
+    pub(crate) const fn for_scene(&mut self) -> (&Timeline, &Playback, &mut SceneBuilder) {
+        (&self.timeline, &self.playback, &mut self.scene_builder)
+    }
+
     /// The world at the moment that is shown.
     pub(crate) fn world(&self) -> &SimWorld {
         self.timeline.world()
@@ -213,7 +217,7 @@ impl Simulation {
 
 pub(crate) fn plugin(app: &mut App) {
     let browser = app.world().resource::<Browser>().clone();
-    let opener = crate::navigation::link::Opener::at_start(&browser);
+    let opener = crate::state::link::Opener::at_start(&browser);
     let has_link = opener.is_opening();
     app.insert_non_send(opener);
     // The default scenario is built in and tested. The page can't start without it.
@@ -227,24 +231,22 @@ pub(crate) fn plugin(app: &mut App) {
             return;
         }
     };
-    app.add_message::<Notice>().add_message::<StartRun>();
+    app.add_message::<StartRun>();
     app.init_non_send::<imports::Late>();
     app.add_systems(Update, imports::take_files.in_set(InputSource::Files));
     app.add_systems(First, discarded::free_some);
-    app.insert_resource(CheckCost::default());
+    app.insert_resource(CheckCost::default()).insert_resource(LastRestart::default());
     app.add_plugins(frame::plugin);
     app.add_systems(
         Update,
         (
-            playback::advance.run_if(in_state(LinkState::Idle)).run_if(not(scenes::is_covered)),
-            twin::keep_level,
-            scenes::play_steps,
-            start_over::start_over,
-            crate::navigation::follow_run,
-            check_cost::measure,
-            scene_update::update_scene,
-        )
-            .chain()
-            .in_set(AppSystems::Simulate),
+            playback::advance
+                .run_if(in_state(LinkState::Idle))
+                .run_if(not(scenes::is_covered))
+                .in_set(Simulating::Advance),
+            (twin::keep_level, scenes::play_steps, start_over::start_over, check_cost::measure)
+                .chain()
+                .in_set(Simulating::CatchUp),
+        ),
     );
 }

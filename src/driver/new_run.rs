@@ -24,8 +24,9 @@ use switchyard_settings::Setting;
 use switchyard_sim::{Command, WorkloadSource, World as SimWorld};
 use switchyard_view::summary::RunSummary;
 
-use super::{Notice, Purpose, Simulation, StartRun};
-use crate::navigation::Page;
+use super::{Purpose, Simulation, StartRun};
+use crate::state::messages::Notice;
+use crate::state::page::Page;
 
 /// The initial run, advanced so that the first frame already shows a queue.
 pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {

@@ -11,11 +11,12 @@ use switchyard_view::captions::{FASTEST_NARRATED, Lifetime};
 use switchyard_view::slow_motion::{SlowMotion, next_fault};
 
 use super::frame::FrameCost;
-use super::{MemoryWatch, Notice, Simulation};
+use super::{MemoryWatch, Simulation};
 use crate::app::PageVisible;
-use crate::features::export::Capture;
-use crate::navigation::Page;
+use crate::driver::capture::Capture;
 use crate::platform::clock::Instant;
+use crate::state::messages::Notice;
+use crate::state::page::Page;
 
 /// The number of events between checks of the wall clock. Evictions can cause several long scheduling passes within a few events.
 const SLICE: u64 = 16;

@@ -13,12 +13,11 @@ use switchyard_sim::{Command, Intervention, World as SimWorld};
 use switchyard_view::embed::Controls;
 
 use super::new_run::{self, Start};
-use super::{Notice, Simulation};
-use crate::features::baseline::BaselineMessage;
-use crate::input::reactions::TimeJump;
-use crate::navigation::link::Opener;
-use crate::navigation::{self, History, Page};
+use super::{LastRestart, Simulation};
 use crate::platform::browser::Browser;
+use crate::state::link::Opener;
+use crate::state::messages::{BaselineMessage, Notice, TimeJump};
+use crate::state::page::{Navigator, Page};
 
 pub(crate) fn change_run(world: &mut World, command: RunCommand) {
     let notice = apply(world, command).unwrap_or_else(|error| Some(error.to_string()));
@@ -38,7 +37,7 @@ fn apply(world: &mut World, command: RunCommand) -> Result<Option<String>, Inten
             return Ok(Some(notice));
         }
         RunCommand::UndoRestart => {
-            let request = world.resource_mut::<History>().undo_restart().ok_or(IntentError::NothingToUndo)?;
+            let request = world.resource_mut::<LastRestart>().undo().ok_or(IntentError::NothingToUndo)?;
             world.non_send_mut::<Opener>().start(request);
         }
         RunCommand::SwapBaseline => {
@@ -83,7 +82,7 @@ fn apply(world: &mut World, command: RunCommand) -> Result<Option<String>, Inten
 
 fn restart(world: &mut World) -> Result<Option<String>, IntentError> {
     let drops_actions =
-        world.resource_scope(|world, mut history: Mut<History>| history.remember_restart(world.resource()));
+        world.resource_scope(|world, mut last: Mut<LastRestart>| last.remember(world.resource()));
     if !world.non_send_mut::<Opener>().restart_figure() {
         let simulation = world.resource_mut::<Simulation>().into_inner();
         simulation.replace(new_run::restart(simulation)?);
@@ -97,7 +96,7 @@ fn apply_act(world: &mut World, act: &Act) -> Result<Option<String>, IntentError
         (page.open_node(), !page.is_in_lesson() && page.options.controls != Controls::None);
     // A click opens a node instead of selecting it, but it is still the one that the visitor means.
     if matches!(act, Act::KillNode { .. } | Act::KillOrRestartSelected) && page.selection().is_empty() {
-        navigation::navigate(world, Navigate::Preselect(open_node.map(Thing::Node)));
+        world.navigate(Navigate::Preselect(open_node.map(Thing::Node)));
     }
     let selection = world.resource::<Page>().selection();
     let action = act.resolve(&IntentContext { world: world.resource::<Simulation>().world(), selection })?;
@@ -105,7 +104,7 @@ fn apply_act(world: &mut World, act: &Act) -> Result<Option<String>, IntentError
     let notice = simulation.apply_action(action);
     simulation.pace(act.pacing());
     if may_move_camera && act.needs_overview(open_node.is_some()) {
-        navigation::navigate(world, Navigate::RevealAction);
+        world.navigate(Navigate::RevealAction);
     }
     Ok(notice)
 }

@@ -11,7 +11,8 @@ use switchyard_link::implied_scene;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World as SimWorld};
 
-use super::{Notice, Simulation, new_run};
+use super::{Simulation, new_run};
+use crate::state::messages::Notice;
 
 impl Simulation {
     pub(crate) const fn scene(&self) -> Option<&OpenScene> {

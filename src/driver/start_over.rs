@@ -1,14 +1,14 @@
 //! Starts the default run over when it ends, so that a page that is only being watched doesn't go dark.
 
 use bevy::prelude::*;
+use switchyard_cluster3d::camera::Orbit;
 use switchyard_link::Camera;
 
 use super::{Simulation, new_run};
-use crate::input::reactions::Interacted;
-use crate::navigation::modes::LinkState;
-use crate::output::camera::Orbit;
-use crate::platform::web::embed::CurrentSurroundings;
-use crate::platform::web::exports::is_scripted;
+use crate::host::exports::is_scripted;
+use crate::state::display::CurrentSurroundings;
+use crate::state::messages::Interacted;
+use crate::state::modes::LinkState;
 
 pub(super) fn start_over(
     mut simulation: ResMut<Simulation>,

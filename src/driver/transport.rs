@@ -6,9 +6,9 @@ use switchyard_actions::timeline::BOUNDS;
 use switchyard_controls::page_command::PlaybackCommand;
 use switchyard_model::{SimDuration, SimTime};
 
+use super::Simulation;
 use super::playback::run_to;
-use super::{Notice, Simulation};
-use crate::input::reactions::TimeJump;
+use crate::state::messages::{Notice, TimeJump};
 
 pub(crate) fn control_playback(world: &mut World, command: PlaybackCommand) {
     let simulation = world.resource_mut::<Simulation>().into_inner();

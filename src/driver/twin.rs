@@ -5,10 +5,9 @@ use switchyard_actions::twin::Twin;
 use switchyard_controls::scenes::OpenScene;
 
 use super::{FrameCost, Simulation};
-use crate::features::export::Capture;
-use crate::features::labs::Labs;
+use crate::driver::capture::Capture;
 use crate::platform::clock::Instant;
-use crate::platform::redraw::RedrawState;
+use crate::state::redraw::RedrawState;
 
 impl Simulation {
     pub(crate) fn twin(&self) -> Option<&Twin> {
@@ -18,6 +17,13 @@ impl Simulation {
     /// Whether the main run has to wait for its twin.
     pub(crate) fn is_twin_behind(&self) -> bool {
         self.twin().is_some_and(|twin| !twin.is_level_with(&self.timeline))
+    }
+
+    /// Gives the run its baseline as a twin, or takes that away, unless the scene has worlds of its own.
+    pub(crate) fn show_baseline_beside(&mut self, is_shown: bool) {
+        if is_shown != self.twin.as_ref().is_some_and(Twin::is_baseline) && !self.is_derived() {
+            self.twin = is_shown.then(|| Twin::baseline_of(&self.timeline));
+        }
     }
 
     /// Whether the world differs from the one that a worker or an exported scenario would build from the source.
@@ -30,12 +36,7 @@ pub(super) fn keep_level(
     mut simulation: ResMut<Simulation>,
     (mut cost, capture): (ResMut<FrameCost>, Option<Res<Capture>>),
     mut redraw: ResMut<RedrawState>,
-    labs: Res<Labs>,
 ) {
-    let has_sides = labs.session(simulation.run_id).and(labs.view()).is_some_and(|lab| lab.sides.is_some());
-    if has_sides != simulation.twin.as_ref().is_some_and(Twin::is_baseline) && !simulation.is_derived() {
-        simulation.twin = has_sides.then(|| Twin::baseline_of(&simulation.timeline));
-    }
     if !simulation.is_twin_behind() {
         return;
     }

@@ -11,24 +11,17 @@ use switchyard_model::Price;
 use switchyard_sim::Intervention;
 
 use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation};
+use crate::driver::Simulation;
 use crate::features::hero::Hero;
-use crate::navigation::Page;
 use crate::platform::browser::Browser;
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
+use crate::state::extras::StateExtras;
+use crate::state::messages::{BaselineMessage, Notice};
+use crate::state::page::Page;
+use crate::state::redraw::RedrawState;
 
 /// Seconds between requests during playback. Faster updates would be unreadable.
 const EVERY: f64 = 0.25;
-
-#[derive(Message)]
-pub(crate) enum BaselineMessage {
-    Close,
-    Choose(Reference),
-    /// The scene and the baseline changed places, which reopens a closed comparison.
-    Swapped,
-}
 
 #[derive(Resource, Default)]
 pub(crate) struct Baseline {
@@ -150,7 +143,7 @@ impl Baseline {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(Baseline::default()).add_message::<BaselineMessage>();
+    app.insert_resource(Baseline::default());
     // This isn't part of `AppSystems::Gather`, because a clip skips all stages while it waits for the baseline.
     app.add_systems(
         Update,

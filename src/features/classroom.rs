@@ -10,8 +10,8 @@ use crate::app::AppSystems;
 use crate::driver::Simulation;
 use crate::features::Routed;
 use crate::features::labs::Labs;
-use crate::navigation::Page;
 use crate::platform::browser::{Browser, Command};
+use crate::state::page::Page;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_message::<Routed<TeachIntent>>();

@@ -3,6 +3,7 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
+use switchyard_cluster3d::camera::{Aiming, FreeRect, LookAt};
 use switchyard_controls::intent::ClusterBuilderIntent;
 use switchyard_controls::location::Navigate;
 use switchyard_engine::cluster_builder::Refusal;
@@ -16,20 +17,19 @@ use switchyard_panels::cluster_builder_ui;
 use switchyard_view::announce::Topic;
 use switchyard_view::cluster_builder::{ClusterBuilder, ClusterBuilderView, Stage};
 
-use crate::app::AppSystems;
-use crate::driver::{Notice, Purpose, Simulation, StartRun};
+use crate::app::{AppSystems, Drawing};
+use crate::driver::{Purpose, Simulation, StartRun};
 use crate::features::Routed;
 use crate::features::compare::Comparison;
-use crate::navigation::{Navigator, Page, link};
-use crate::output::accessibility::Announce;
-use crate::output::camera::{Aiming, FreeRect, LookAt};
-use crate::output::panels::{Drawing, PanelIntents};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
-use crate::views::page::CurrentPage;
+use crate::state::display::{CurrentPage, PanelIntents};
+use crate::state::extras::StateExtras;
+use crate::state::link;
+use crate::state::messages::{Announce, Notice};
+use crate::state::page::{Navigator, Page};
+use crate::state::redraw::RedrawState;
 
 /// Workers start once the form has been left alone for this long, so that typing or dragging doesn't start dozens.
 const SETTLE_SECS: f64 = 0.3;
@@ -284,7 +284,7 @@ fn handle_intent(
                     .to_owned());
             }
             if source.is_loaded() {
-                crate::features::export::save_scenario(&out.browser, &source)?;
+                crate::driver::save_scenario(&out.browser, &source)?;
             } else {
                 simulation.imports.request(source, Purpose::Save);
             }

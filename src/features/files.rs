@@ -16,11 +16,11 @@ use crate::app::AppSystems;
 use crate::driver::{Reading, Simulation, offer_file};
 use crate::features::hero::Hero;
 use crate::features::labs::fetch;
-use crate::navigation::{Navigator, Page};
 use crate::platform::browser::{Browser, Command, Saved};
 use crate::platform::clock::Instant;
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::exports::StateExtras;
+use crate::state::extras::StateExtras;
+use crate::state::page::{Navigator, Page};
+use crate::state::redraw::RedrawState;
 
 /// The paths of the sample job history and its configuration on the website.
 pub(crate) const SAMPLE: [&str; 2] = ["sample/jobs.txt", "sample/slurm.conf"];
@@ -49,7 +49,7 @@ pub(crate) struct Files {
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Files::default());
     app.add_systems(Update, update.in_set(AppSystems::Gather).run_if(not(resource_exists::<Hero>)));
-    app.add_systems(Update, load_sample.in_set(AppSystems::RunLessons));
+    app.add_systems(Update, load_sample.in_set(AppSystems::ApplyIntents));
 }
 
 /// Adds the sample to Your files, once it has arrived.

@@ -5,6 +5,8 @@ use std::sync::Arc;
 use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::{FreeRect, Projection};
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::ForecastIntent;
 use switchyard_controls::location::{Navigate, Tool};
 use switchyard_inputs::input_file::InputFile;
@@ -14,24 +16,21 @@ use switchyard_view::forecast::{EXAMPLE, ForecastState, ForecastView, Forecaster
 use switchyard_view::layout::pick::bounds_of;
 use switchyard_view::scenes::ScenePanel;
 
-use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation};
+use crate::app::{AppSystems, Drawing};
+use crate::driver::Simulation;
 use crate::features::Routed;
 use crate::features::labs::fetch;
-use crate::input::reactions::Picked;
-use crate::navigation::link::{self, has_own_files};
-use crate::navigation::modes::{Forecasting, SwitchState};
-use crate::navigation::{Navigator, Page};
-use crate::output::accessibility::Announce;
-use crate::output::camera::{FreeRect, OnPage, Projection};
-use crate::output::panels::Drawing;
-use crate::output::scene::CurrentScene;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
-use crate::views::situation::Observed;
+use crate::state::display::{Observed, OnPage};
+use crate::state::extras::StateExtras;
+use crate::state::link;
+use crate::state::link::has_own_files;
+use crate::state::messages::{Announce, Notice, Picked};
+use crate::state::modes::{Forecasting, SwitchState};
+use crate::state::page::{Navigator, Page};
+use crate::state::redraw::RedrawState;
 
 #[derive(Resource, Default)]
 pub(crate) struct Forecast {
@@ -80,7 +79,7 @@ pub(crate) fn plugin(app: &mut App) {
 
 /// Opens the sample snapshot. If that is already shown, it starts over at once: a script couldn't tell when another copy had
 /// arrived, so its next intents would be lost.
-pub(super) fn open_sample(world: &mut World) {
+pub(crate) fn open_sample(world: &mut World) {
     let run_id = world.resource::<Simulation>().run_id;
     let sample = Origin { base: SAMPLE_SNAPSHOT, ..default() };
     if link::shown().is_some_and(|run| run.run_id == run_id && run.link.origin == sample) {
@@ -91,7 +90,7 @@ pub(super) fn open_sample(world: &mut World) {
     }
 }
 
-pub(super) fn save_script(browser: &Browser) {
+pub(crate) fn save_script(browser: &Browser) {
     browser.run(Command::Save { name: SCRIPT_NAME, mime: "text/x-shellscript", bytes: SCRIPT.as_bytes() });
 }
 

@@ -4,20 +4,19 @@ use std::cell::RefCell;
 
 use bevy::prelude::*;
 use bevy_window::Window;
+use switchyard_cluster3d::camera::{FreeRect, Projection};
 pub(crate) use switchyard_cluster3d::hero::Hero;
 use switchyard_cluster3d::hero::{Message, victim_at, within_margins};
-use switchyard_cluster3d::shapes::Style;
+use switchyard_cluster3d::shapes::{CurrentScene, Flights, Style};
 use switchyard_controls::intent::Intent;
 
 use crate::app::{AppSystems, PageVisible};
 use crate::driver::Simulation;
-use crate::input::intents::IntentMessage;
-use crate::navigation::link::Opener;
-use crate::output::camera::{FreeRect, Projection};
-use crate::output::scene::{CurrentScene, Flights};
 use crate::platform::browser::{Browser, Command};
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::embed::CurrentSurroundings;
+use crate::state::display::CurrentSurroundings;
+use crate::state::link::Opener;
+use crate::state::messages::IntentMessage;
+use crate::state::redraw::RedrawState;
 
 thread_local! {
     static INBOX: RefCell<Vec<Message>> = const { RefCell::new(Vec::new()) };

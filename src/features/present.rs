@@ -11,16 +11,15 @@ use switchyard_view::announce::Topic;
 use switchyard_view::captions::Caption;
 use switchyard_view::present::{DEMONSTRATIONS, Demonstration, PresentView, Slides};
 
-use crate::app::{AppSystems, BeforeSimulate, InputSource};
-use crate::driver::{Notice, Simulation};
+use crate::app::{AppSystems, BeforeSimulate, InputSource, Lessons};
+use crate::driver::Simulation;
 use crate::features::Routed;
 use crate::features::labs::Labs;
-use crate::input::intents::IntentMessage;
-use crate::navigation::{Navigator, Page};
-use crate::output::accessibility::Announce;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::EguiContext;
-use crate::views::situation::Observed;
+use crate::state::display::Observed;
+use crate::state::messages::{Announce, IntentMessage, Notice};
+use crate::state::page::{Navigator, Page};
 
 /// How long the way to the next slide takes on the wall clock, in seconds.
 const TRANSITION_SECS: f64 = 1.2;
@@ -143,14 +142,8 @@ pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Presenter::default());
     app.add_systems(Update, read_clicker.in_set(InputSource::Clicker));
     app.add_systems(PreUpdate, count_actions);
-    app.add_systems(
-        Update,
-        (
-            (start_or_end_slides, approach_slide, steer).chain().in_set(AppSystems::RunLessons),
-            start_or_end_slides.in_set(BeforeSimulate::FollowSlides),
-        )
-            .run_if(is_presenting),
-    );
+    app.add_systems(Lessons, (start_or_end_slides, approach_slide, steer).chain().run_if(is_presenting));
+    app.add_systems(Update, start_or_end_slides.in_set(BeforeSimulate::FollowSlides).run_if(is_presenting));
     app.add_systems(Update, end_talk.in_set(BeforeSimulate::FollowSlides).run_if(not(is_presenting)));
 }
 
@@ -183,7 +176,7 @@ fn read_clicker(
             _ => continue,
         };
         let ctx = context.get_mut();
-        if page.is_blank() || ctx.text_edit_focused() || crate::input::keys::has_dialog(ctx, &page) {
+        if page.is_blank() || ctx.text_edit_focused() || crate::state::page::has_dialog(ctx, &page) {
             continue;
         }
         let intent = match (labs.view(), is_forward) {

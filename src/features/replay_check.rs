@@ -3,6 +3,7 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
+use switchyard_cluster3d::camera::FreeRect;
 use switchyard_controls::intent::CheckIntent;
 use switchyard_controls::location::{Navigate, Workspace};
 use switchyard_controls::scenes::side_by_side::Pair;
@@ -11,21 +12,19 @@ use switchyard_view::announce::Topic;
 use switchyard_view::replay_check::{CheckState, CheckView, Effect};
 use switchyard_worker::Checker;
 
-use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation, StartRun};
+use crate::app::{AppSystems, Drawing};
+use crate::driver::{Simulation, StartRun};
 use crate::features::Routed;
 use crate::features::cluster_builder::Planning;
 use crate::features::compare::Comparison;
-use crate::navigation::{Navigator, Page};
-use crate::output::accessibility::Announce;
-use crate::output::camera::FreeRect;
-use crate::output::panels::{Drawing, PanelIntents};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
-use crate::views::page::CurrentPage;
+use crate::state::display::{CurrentPage, PanelIntents};
+use crate::state::extras::StateExtras;
+use crate::state::messages::{Announce, Notice};
+use crate::state::page::{Navigator, Page};
+use crate::state::redraw::RedrawState;
 
 #[derive(Resource, Default)]
 struct ReplayCheck {

@@ -3,6 +3,7 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::{Value, json};
+use switchyard_cluster3d::shapes::{CurrentScene, Selected};
 use switchyard_controls::intent::ScriptIntent;
 use switchyard_controls::location::Tool;
 use switchyard_engine::compare::scoreboard::{CustomError, Scorer};
@@ -10,20 +11,19 @@ use switchyard_lessons::lab::Session;
 use switchyard_panels::EditorRoom;
 use switchyard_view::script::{Effect, ScriptState, Setting, sample};
 
-use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation};
+use crate::app::Lessons;
+use crate::driver::Simulation;
 use crate::features::Routed;
 use crate::features::labs::Labs;
 use crate::features::script_replay::Following;
-use crate::input::intents::IntentMessage;
-use crate::navigation::Page;
-use crate::navigation::modes::LinkState;
-use crate::output::scene::{CurrentScene, Selected};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContext, EguiPostUpdateSet};
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
+use crate::state::extras::StateExtras;
+use crate::state::messages::{IntentMessage, Notice};
+use crate::state::modes::LinkState;
+use crate::state::page::Page;
+use crate::state::redraw::RedrawState;
 
 #[derive(Resource, Default)]
 pub(crate) struct Scripting {
@@ -41,7 +41,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Scripting::default()).add_plugins(crate::features::script_replay::plugin);
     // Before the driver's turn, so that the cluster has a script in the same frame as the scoreboard.
     let update = update.after(crate::features::labs::Directing).run_if(in_state(LinkState::Idle));
-    app.add_systems(Update, update.in_set(AppSystems::RunLessons));
+    app.add_systems(Lessons, update);
     app.add_systems(PostUpdate, place_editor.in_set(EguiPostUpdateSet::PostProcessOutput));
 }
 

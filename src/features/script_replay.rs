@@ -9,12 +9,12 @@ use switchyard_sim::LateStart;
 use switchyard_view::captions::Caption;
 use switchyard_view::script::Follow;
 
-use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation};
-use crate::input::intents::IntentMessage;
-use crate::navigation::Navigator;
+use crate::app::Lessons;
+use crate::driver::Simulation;
 use crate::platform::clock::Instant;
-use crate::platform::redraw::RedrawState;
+use crate::state::messages::{IntentMessage, Notice};
+use crate::state::page::Navigator;
+use crate::state::redraw::RedrawState;
 
 /// How much of each frame goes into preparing the replay, in seconds.
 const BUDGET_SECS: f64 = 0.04;
@@ -58,7 +58,7 @@ fn refusal(problem: impl std::fmt::Display) -> Notice {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_non_send::<Following>();
-    app.add_systems(Update, advance.before(crate::features::labs::Directing).in_set(AppSystems::RunLessons));
+    app.add_systems(Lessons, advance.before(crate::features::labs::Directing));
 }
 
 /// Returns to the visitor's own run.

@@ -10,8 +10,8 @@ use switchyard_view::embed::Controls;
 use super::labs::LabMessage;
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::input::intents::IntentMessage;
-use crate::navigation::{Page, navigate};
+use crate::state::messages::IntentMessage;
+use crate::state::page::{Navigator, Page};
 
 #[derive(Resource, Default)]
 pub(crate) struct Terminal(pub(crate) Session);
@@ -26,7 +26,7 @@ fn wait(mut terminal: ResMut<Terminal>, simulation: Res<Simulation>) {
     terminal.0.wait(simulation.world());
 }
 
-pub(super) fn run(world: &mut World, command: &TerminalCommand) {
+pub(crate) fn run(world: &mut World, command: &TerminalCommand) {
     let intents = world.resource_scope(|world, mut terminal: Mut<Terminal>| {
         let (session, simulation) = (&mut terminal.0, world.resource::<Simulation>());
         session.set_snapshot(simulation.source.live());
@@ -40,7 +40,7 @@ pub(super) fn run(world: &mut World, command: &TerminalCommand) {
     });
     world.write_message_batch(intents.into_iter().map(IntentMessage));
     if let Some(event) = view_for(command, world.resource()) {
-        navigate(world, event);
+        world.navigate(event);
     }
     if let TerminalCommand::Enter(line) = command {
         world.write_message(LabMessage::LineEntered(line.clone()));

@@ -9,20 +9,20 @@ use bevy::input::mouse::{MouseScrollUnit, MouseWheel};
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
 use bevy_window::{CursorMoved, Window};
-use switchyard_cluster3d::camera::free_rect;
+use switchyard_cluster3d::camera::{FreeRect, LookAt, Orbit, Projection, free_rect};
+use switchyard_cluster3d::shapes::{CurrentScene, Selected};
 use switchyard_controls::intent::Intent;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::home::FOV_DEG;
 use switchyard_view::layout::pick::pick;
 
 use crate::app::AppSystems;
-use crate::input::intents::IntentMessage;
+use crate::features::split::Split;
 use crate::input::keys::COMMAND_KEYS;
-use crate::navigation::Page;
-use crate::output::camera::{FreeRect, InputCapture, LookAt, Orbit, Projection};
-use crate::output::scene::{CurrentScene, Selected};
-use crate::output::split::Split;
-use crate::platform::idle::request_frames;
+use crate::platform::frames::request_frames;
+use crate::state::display::InputCapture;
+use crate::state::messages::IntentMessage;
+use crate::state::page::Page;
 
 /// Degrees per pixel of a drag.
 const TURN_PER_PX: f32 = 0.25;

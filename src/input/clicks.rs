@@ -2,20 +2,20 @@
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::{Orbit, Projection};
 use switchyard_cluster3d::queries::job_of;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, MenuPlace, Tab};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::racks::distant_pod;
 
-use super::intents::IntentMessage;
-use super::pointer::{Clicked, DOUBLE};
+use super::pointer::DOUBLE;
 use crate::app::InputSource;
 use crate::driver::Simulation;
-use crate::navigation::Page;
-use crate::output::camera::{Orbit, Projection};
-use crate::output::scene::CurrentScene;
-use crate::output::split::Split;
-use crate::platform::web::embed::CurrentSurroundings;
+use crate::features::split::Split;
+use crate::state::display::CurrentSurroundings;
+use crate::state::messages::{Clicked, IntentMessage};
+use crate::state::page::Page;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, read_clicks.in_set(InputSource::Clicks));

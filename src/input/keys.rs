@@ -6,18 +6,18 @@ use bevy::ecs::message::MessageCursor;
 use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy_window::WindowFocused;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, PresentIntent};
 use switchyard_controls::keymap::{Key, intent_of, key_of};
 use switchyard_controls::location::Layers;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::stepping::{Direction, step_node, step_part};
 
-use super::intents::IntentMessage;
 use crate::app::InputSource;
-use crate::navigation::Page;
-use crate::output::camera::InputCapture;
-use crate::output::scene::CurrentScene;
 use crate::platform::gui::EguiContext;
+use crate::state::display::InputCapture;
+use crate::state::messages::IntentMessage;
+use crate::state::page::{Page, has_dialog};
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
@@ -136,14 +136,4 @@ fn read_keys(
             intents.write(IntentMessage(intent));
         }
     }
-}
-
-pub(crate) fn has_dialog(ctx: &egui::Context, page: &Page) -> bool {
-    let Layers { help, legend, settings, menu, .. } = *page.layers();
-    help || legend
-        || settings
-        || menu.is_some()
-        || page.workspace().is_some()
-        || egui::Popup::is_any_open(ctx)
-        || ctx.memory(|memory| memory.top_modal_layer().is_some())
 }

@@ -4,13 +4,14 @@ use bevy::input::touch::Touches;
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::{LookAt, Projection};
+use switchyard_cluster3d::shapes::{CurrentScene, Hovered};
 use switchyard_controls::intent::Intent;
 
 use crate::app::InputSource;
-use crate::input::intents::IntentMessage;
-use crate::output::camera::{InputCapture, LookAt, Projection};
-use crate::output::scene::{CurrentScene, Hovered};
-use crate::output::split::Split;
+use crate::features::split::Split;
+use crate::state::display::InputCapture;
+use crate::state::messages::{Clicked, IntentMessage};
 
 /// How far the pointer may move between press and release of a click, in pixels.
 const STILL: f32 = 5.0;
@@ -19,21 +20,7 @@ pub(crate) const DOUBLE: f32 = 0.4;
 /// The duration of a long press, in seconds. A long press acts as a right click.
 const LONG: f32 = 0.5;
 
-/// A click in the scene.
-#[derive(Message, Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Clicked {
-    /// What was hit; `None` for the empty floor.
-    pub thing: Option<Thing>,
-    /// The button; a tap counts as the left one, a long press as the right one.
-    pub button: MouseButton,
-    /// Where on the canvas, in logical pixels.
-    pub at: Vec2,
-    /// Whether Shift was held, which adds to the selection.
-    pub adds: bool,
-}
-
 pub(super) fn plugin(app: &mut App) {
-    app.add_message::<Clicked>();
     app.add_systems(Update, (hover, click, touch, double_click).chain().in_set(InputSource::Pointer));
 }
 

@@ -1,4 +1,4 @@
-//! Messages for systems that react to a command but don't carry it out.
+//! Tells the systems that react to a command but don't carry it out.
 
 use bevy::prelude::*;
 use switchyard_actions::resolve::Act;
@@ -10,62 +10,9 @@ use switchyard_controls::page_command::PageCommand::{self, Feature, Navigate as 
 use switchyard_controls::page_command::{FeatureCommand, PlaybackCommand, RunCommand, ViewCommand};
 
 use crate::features::labs::Labs;
-use crate::navigation::Page;
+use crate::state::messages::{Confirmation, Interacted, MovedOn, PlayRequested};
+use crate::state::page::Page;
 use crate::views::captions::{Captions, TourMessage};
-
-/// The visitor did something, whatever it was.
-#[derive(Message)]
-pub(crate) struct Interacted;
-
-/// The visitor asked for time to pass.
-#[derive(Message)]
-pub(crate) struct PlayRequested;
-
-/// The visitor moved on, so the reply to their previous request is out of date.
-#[derive(Message)]
-pub(crate) struct MovedOn;
-
-/// The visitor wants to see the whole cluster, whatever the caption is about.
-#[derive(Message)]
-pub(crate) struct LookedAway;
-
-/// The visitor left the moment that was shown.
-#[derive(Message, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum TimeJump {
-    Seek,
-    RunTo,
-    SwitchBranch,
-    SwapBaseline,
-    Undo,
-}
-
-/// The visitor picked something, which may be what was selected already.
-#[derive(Message)]
-pub(crate) struct Picked {
-    pub(crate) replaces_selection: bool,
-}
-
-/// An effect that is only visible, so screen readers need it confirmed in words.
-#[derive(Message, Clone, Copy)]
-pub(crate) enum Confirmation {
-    PlayPause,
-    Speed,
-    Restart,
-    Undo,
-    Captions,
-    Presenting,
-    Selection(Thing),
-}
-
-pub(super) fn plugin(app: &mut App) {
-    app.add_message::<Interacted>()
-        .add_message::<PlayRequested>()
-        .add_message::<MovedOn>()
-        .add_message::<LookedAway>()
-        .add_message::<TimeJump>()
-        .add_message::<Picked>()
-        .add_message::<Confirmation>();
-}
 
 /// Sends the messages that don't depend on the outcome. The command's owner sends the others.
 pub(super) fn notify(world: &mut World, command: &PageCommand) {

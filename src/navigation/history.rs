@@ -1,4 +1,4 @@
-//! Remembers where the visitor has been, for Back and Forward, the logo, and undoing a restart.
+//! Remembers where the visitor has been, for Back and Forward, the logo and the scenes' cards.
 //!
 //! A run that was left is kept only as its link, so it takes no memory, and is computed again on the way back. Those links
 //! never reach the browser, so they also work for private files.
@@ -6,6 +6,7 @@
 use bevy::prelude::*;
 use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::camera::Camera;
+use switchyard_cluster3d::camera::Orbit;
 use switchyard_controls::location::{
     HistoryChange, LessonKind, Location, Presentation, Zoom, history_change,
 };
@@ -13,15 +14,16 @@ use switchyard_controls::scenes::Scene;
 use switchyard_link::Writer;
 use switchyard_view::present::DEMONSTRATIONS;
 
-use super::Page;
-use super::link::{self, Arrival, Opener, Request, RunLink, address};
+use super::link::Updating;
 use crate::app::AppSystems;
+use crate::driver::capture::Capture;
 use crate::driver::{Simulation, StartRun};
-use crate::features::export::Capture;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
-use crate::output::camera::Orbit;
 use crate::platform::browser::{Browser, Command, Saved};
+use crate::state::link;
+use crate::state::link::{Arrival, Opener, Request, RunLink, address};
+use crate::state::page::Page;
 
 const _: () = assert!(Presentation::DEMONSTRATIONS == DEMONSTRATIONS.len());
 
@@ -49,33 +51,11 @@ pub(crate) struct History {
     /// The current visit, and the run that it had in the last frame.
     visit: Option<(usize, u64)>,
     home: Option<usize>,
-    /// The run that a restart has begun, and the one that it replaced.
-    restart: Option<(u64, RunLink)>,
 }
 
 impl History {
     pub(super) fn is_at_home(&self) -> bool {
         self.visit.is_none_or(|(visit, _)| self.home == Some(visit))
-    }
-
-    pub(crate) fn can_undo_restart(&self, simulation: &Simulation) -> bool {
-        self.restart.as_ref().is_some_and(|(run_id, _)| *run_id == simulation.run_id)
-            && simulation.timeline().upcoming().next().is_none()
-            && visitor_acts(simulation.world(), &simulation.source.scenario).is_empty()
-    }
-
-    /// Call this just before a restart. Returns whether the restart drops any of the visitor's actions.
-    pub(crate) fn remember_restart(&mut self, simulation: &Simulation) -> bool {
-        // After a double-click, the run to return to is still the first one.
-        let earlier = self.can_undo_restart(simulation).then(|| self.restart.take()).flatten();
-        let run = earlier.map(|(_, run)| run).or_else(link::shown);
-        let has_actions = run.as_ref().is_some_and(|run| run.link.acts.is_some());
-        self.restart = run.map(|run| (simulation.run_id + 1, run));
-        has_actions
-    }
-
-    pub(crate) fn undo_restart(&mut self) -> Option<Request> {
-        self.restart.take().map(|(_, run)| Request::of_run(run))
     }
 
     /// The way back to an entry. `from_address` is the link in its address. Returns `None` if the visitor would see no change.
@@ -151,7 +131,7 @@ pub(super) fn plugin(app: &mut App) {
     app.insert_resource(History::default());
     app.add_systems(
         Update,
-        update.in_set(AppSystems::Publish).before(link::Updating).run_if(not(resource_exists::<Capture>)),
+        update.in_set(AppSystems::Publish).before(Updating).run_if(not(resource_exists::<Capture>)),
     );
 }
 

@@ -1,11 +1,13 @@
-//! Owns the visitor's [`Location`], and keeps links, the address bar and the history in step with it.
+//! Hands each command to its owner, changes the visitor's [`Location`], and keeps links, the address bar and the history in step with it.
 
+pub(crate) mod dispatch;
 mod history;
 pub(crate) mod link;
-pub(crate) mod modes;
 mod zoom;
 
 use bevy::prelude::*;
+use switchyard_cluster3d::camera::LookAt;
+use switchyard_cluster3d::shapes::Selected;
 use switchyard_controls::location::{Destination, Effect, Facts, Location, Navigate, Zoom, transition};
 use switchyard_controls::scenes::Steps;
 use switchyard_lessons::lab::LabView;
@@ -13,52 +15,31 @@ use switchyard_view::embed::Controls;
 use switchyard_view::layout::hall::Hall;
 use switchyard_view::options::ViewOptions;
 
-pub(crate) use self::history::History;
-use self::link::Opener;
-use crate::app::BeforeSimulate;
-use crate::driver::{Notice, Simulation};
+use self::history::History;
+use crate::app::{BeforeSimulate, Simulating};
+use crate::driver::{LastRestart, Simulation};
 use crate::features::labs::Labs;
 use crate::features::script_replay;
-use crate::input::intents;
-use crate::input::reactions::{LookedAway, Picked};
-use crate::output::camera::LookAt;
-use crate::output::scene::Selected;
 use crate::platform::browser::{Browser, Command};
-use crate::platform::web::embed::CurrentSurroundings;
+use crate::state::display::CurrentSurroundings;
+use crate::state::link::{self as links, Opener};
+use crate::state::messages::{LookedAway, Notice, Picked};
+use crate::state::page::{Navigation, Page};
 use crate::views::captions::Captions;
-
-/// Where the visitor is, and how the views are set up. Only [`navigate`] changes the location.
-#[derive(Resource, Deref)]
-pub(crate) struct Page {
-    #[deref]
-    location: Location,
-    pub(crate) options: ViewOptions,
-    /// The run that the location refers to.
-    run_id: u64,
-}
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Page { location: Location::home(), options: default(), run_id: 0 });
-    app.add_plugins((modes::plugin, link::plugin, history::plugin, zoom::plugin));
+    app.insert_resource(Navigation(|world, event| {
+        follow_run(world);
+        navigate(world, event);
+    }));
+    app.add_systems(Update, follow_run.in_set(Simulating::FollowRun));
+    app.add_plugins((link::plugin, history::plugin, zoom::plugin));
     app.add_systems(Update, pause_behind_workspace.in_set(BeforeSimulate::HoldAutoplay));
 }
 
-/// Lets an ordinary system navigate. The location changes before the systems that are ordered after it.
-pub(crate) trait Navigator {
-    fn navigate(&mut self, event: Navigate);
-}
-
-impl Navigator for Commands<'_, '_> {
-    fn navigate(&mut self, event: Navigate) {
-        self.queue(|world: &mut World| {
-            follow_run(world);
-            navigate(world, event);
-        });
-    }
-}
-
 /// Moves to the next location, and carries out the effects of that.
-pub(crate) fn navigate(world: &mut World, event: Navigate) {
+fn navigate(world: &mut World, event: Navigate) {
     let (next, effects) = transition(world.resource::<Page>(), event, &facts(world));
     // The `cluster3d` crate draws the selection, and doesn't know the page.
     world.resource_mut::<Selected>().set_if_neq(Selected(next.selection().to_vec()));
@@ -82,7 +63,7 @@ pub(crate) fn navigate(world: &mut World, event: Navigate) {
             Effect::EndReplay => script_replay::end(world),
             Effect::ReleaseKeyboard => world.resource::<Browser>().run(Command::ReleaseKeyboard),
             Effect::Refuse(error) => _ = world.write_message(Notice(error.to_string())),
-            Effect::Then(command) => _ = intents::run(world, command),
+            Effect::Then(command) => dispatch::run(world, command),
         }
     }
 }
@@ -114,7 +95,7 @@ pub(crate) fn facts(world: &World) -> Facts<'_> {
         has_header: page.options.controls == Controls::Full,
         has_controls: page.options.controls != Controls::None,
         is_home_run: history.is_at_home() && page.place() == Location::home().place(),
-        has_own_files: link::has_own_files(),
+        has_own_files: links::has_own_files(),
         is_importing: simulation.imports.is_shown(),
         is_hall: Hall::of(shown.fleet().racks().len()).is_some(),
         has_strip: captions.shown().focus.has_strip(),
@@ -122,7 +103,7 @@ pub(crate) fn facts(world: &World) -> Facts<'_> {
         has_scene_selection: simulation.steps().is_some_and(Steps::has_selection),
         has_open_board: world.resource::<Labs>().view().is_some_and(LabView::has_open_board),
         has_later_actions: newest.interventions().len() > shown.interventions().len(),
-        can_undo_restart: history.can_undo_restart(simulation),
+        can_undo_restart: world.resource::<LastRestart>().can_undo(simulation),
     }
 }
 

@@ -2,17 +2,16 @@
 
 use bevy::prelude::*;
 use switchyard_actions::camera::Camera;
-use switchyard_cluster3d::camera::free_rect;
+use switchyard_cluster3d::camera::{Aiming, FreeRect, Orbit, Projection, free_rect};
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::location::{Navigate, Zoom};
 use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::home::home;
 use switchyard_view::scene_state::SceneState;
 
-use super::{Navigator, Page};
 use crate::app::AppSystems;
-use crate::features::export::Capture;
-use crate::output::camera::{Aiming, FreeRect, Orbit, Projection};
-use crate::output::scene::CurrentScene;
+use crate::driver::capture::Capture;
+use crate::state::page::{Navigator, Page};
 
 /// The camera is in a close-up below this share of the distance at which the whole cluster fits.
 const CLOSE_UP: f32 = 0.75;

@@ -2,33 +2,14 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
-pub(crate) use switchyard_cluster3d::camera::{Aiming, FreeRect, LookAt, Orbit, Projection};
+use switchyard_cluster3d::camera::{Aiming, FreeRect, LookAt, Orbit, Projection};
 use switchyard_cluster3d::cues::Cues;
 use switchyard_controls::intent::Intent;
 
 use crate::app::AppSystems;
-use crate::input::intents::IntentMessage;
+use crate::state::display::InputCapture;
+use crate::state::messages::IntentMessage;
 use crate::views::captions::Captions;
-
-pub(crate) trait OnPage {
-    /// Where a place in the scene is on the page.
-    fn on_page(&self, at: Vec3) -> Option<egui::Pos2>;
-}
-
-impl OnPage for Projection {
-    fn on_page(&self, at: Vec3) -> Option<egui::Pos2> {
-        self.point(at).map(|at| egui::pos2(at.x, at.y))
-    }
-}
-
-/// Whether the panels have captured the pointer or the keyboard.
-#[derive(Resource, Default, Clone, Copy, PartialEq)]
-pub(crate) struct InputCapture {
-    /// The pointer is over a panel or dragging one of its widgets.
-    pub pointer: bool,
-    /// Keys go to a text field.
-    pub keyboard: bool,
-}
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(InputCapture::default());

@@ -5,9 +5,9 @@ pub(crate) mod camera;
 mod html;
 pub(crate) mod labels;
 pub(crate) mod panels;
+mod redraw;
 pub(crate) mod render;
 pub(crate) mod scene;
-pub(crate) mod split;
 pub(crate) mod theme;
 
 use bevy::prelude::*;
@@ -16,5 +16,5 @@ pub(crate) fn plugin(app: &mut App) {
     #[cfg(target_arch = "wasm32")]
     app.add_plugins(render::webgl::plugin);
     app.add_plugins((theme::plugin, scene::plugin, camera::plugin, panels::plugin, labels::plugin));
-    app.add_plugins((accessibility::plugin, split::plugin, html::plugin));
+    app.add_plugins((accessibility::plugin, redraw::plugin, html::plugin));
 }

@@ -6,18 +6,17 @@ use switchyard_cluster3d::cues::Cues;
 use switchyard_cluster3d::layout::face::RELIEF;
 use switchyard_cluster3d::layout::pick::Bounds;
 use switchyard_cluster3d::palette::MaterialId;
+use switchyard_cluster3d::shapes;
 use switchyard_cluster3d::shapes::{
-    self, Animating, CachedZone, Drawing, Outline, StallWave, outlines, show_outlines,
-};
-pub(crate) use switchyard_cluster3d::shapes::{
-    CurrentScene, Flights, Hovered, ReducedMotion, Ringed, Selected, Sliding,
+    Animating, CachedZone, CurrentScene, Drawing, Flights, Hovered, Outline, ReducedMotion, Ringed, Selected,
+    Sliding, StallWave, outlines, show_outlines,
 };
 use switchyard_view::captions::{Caption, Topic, subject_bounds};
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::features::export::Capture;
-use crate::platform::redraw::RedrawState;
+use crate::driver::capture::Capture;
+use crate::state::redraw::RedrawState;
 use crate::views::captions::{Captions, Jumping};
 
 pub(crate) fn plugin(app: &mut App) {
@@ -30,7 +29,7 @@ pub(crate) fn plugin(app: &mut App) {
 }
 
 fn may_move(scene: Res<CurrentScene>, redraw: Res<RedrawState>, capture: Option<Res<Capture>>) -> bool {
-    scene.is_changed() || !redraw.is_settled() || capture.is_some()
+    scene.is_changed() || !redraw.is_settled || capture.is_some()
 }
 
 fn follow_playback(

@@ -5,24 +5,14 @@ use switchyard_cluster3d::shapes::{CurrentScene, Drawing, Style};
 use switchyard_panels::{Theme, UiColors};
 
 use crate::app::AppSystems;
-use crate::features::export::Capture;
+use crate::driver::capture::Capture;
 use crate::features::hero::Hero;
 use crate::platform::browser::{Browser, Command};
-use crate::platform::web::host_colors::HostSurface;
-
-/// The current theme.
-#[derive(Resource, Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Look(pub(crate) Theme);
+use crate::state::display::{HostSurface, Look};
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Look(Theme::Dark));
     app.add_systems(Update, style_scene.in_set(AppSystems::UpdateViews).before(Drawing));
-}
-
-pub(crate) fn toggle(world: &mut World) {
-    let is_light = world.resource::<Look>().0 == Theme::Dark;
-    world.resource_mut::<Look>().0 = if is_light { Theme::Light } else { Theme::Dark };
-    world.resource::<Browser>().run(Command::SetTheme { is_light });
 }
 
 fn style_scene(

@@ -6,7 +6,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_worker::{Service, json, parse};
 
 use crate::platform::browser::{Browser, WorkerPort};
-use crate::platform::idle::request_frames;
+use crate::platform::frames::request_frames;
 
 /// Dropping it stops the work and frees its memory.
 pub(crate) struct Worker<S> {

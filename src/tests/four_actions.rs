@@ -6,7 +6,7 @@ use switchyard_controls::intent::Intent;
 use switchyard_model::NodeId;
 
 use super::TestApp;
-use crate::platform::web::exports::{switchyard_seek, switchyard_stop_at};
+use crate::host::exports::{switchyard_seek, switchyard_stop_at};
 
 const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;

@@ -5,7 +5,7 @@ use bevy_window::{CursorEntered, WindowEvent};
 use switchyard_controls::intent::Intent;
 
 use super::{MAX_FRAMES, TestApp};
-use crate::platform::web::exports::switchyard_act;
+use crate::host::exports::switchyard_act;
 
 #[derive(Resource, Default)]
 struct HasRun(bool);

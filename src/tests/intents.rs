@@ -4,14 +4,14 @@ use bevy::input::ButtonState;
 use bevy::input::keyboard::{self, KeyboardInput};
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{ExportIntent, File, Intent, Tab};
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
 
 use super::TestApp;
 use super::fake_browser::FakeBrowser;
-use crate::input::pointer::Clicked;
-use crate::output::scene::CurrentScene;
+use crate::state::messages::Clicked;
 
 #[test]
 fn the_default_cluster_runs_until_it_is_paused() {

@@ -26,7 +26,7 @@ fn a_dropped_trace_runs_and_is_private() {
 
     app.act([Intent::RunImported { fleet: FleetChoice::Derived }]);
     app.run_until(|state| state["jobs"] == 2);
-    assert!(crate::navigation::link::is_private());
+    assert!(crate::state::link::is_private());
 }
 
 #[test]
@@ -74,8 +74,9 @@ fn a_first_link_that_fails_leaves_the_default_cluster_running() {
 #[test]
 fn your_files_previews_the_sample_beside_a_bad_file_and_leaves_the_run_alone() {
     let mut app = TestApp::paused();
-    let racks =
-        |app: &TestApp| app.app.world().resource::<crate::output::scene::CurrentScene>().0.racks.len();
+    let racks = |app: &TestApp| {
+        app.app.world().resource::<switchyard_cluster3d::shapes::CurrentScene>().0.racks.len()
+    };
     let digest = app.state()["digest"].clone();
     offer_file("notes.txt", b"call the vendor".into());
     app.run_until(|state| state["captions"]["title"] == "This file can't be used.");

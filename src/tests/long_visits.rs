@@ -7,7 +7,7 @@ use switchyard_model::SimTime;
 
 use super::{FakeBrowser, TestApp};
 use crate::driver::{Simulation, control_playback};
-use crate::platform::web::exports::{switchyard_act, switchyard_seek, switchyard_state};
+use crate::host::exports::{switchyard_act, switchyard_seek, switchyard_state};
 use crate::views::captions::seeking::Seeking;
 
 /// Marks the run as ended, because really playing its two days would take too long. Returns whether it starts over.

@@ -32,11 +32,11 @@ use switchyard_controls::intent::Intent;
 
 use self::fake_browser::FakeBrowser;
 use crate::driver::Simulation;
-use crate::navigation::Page;
+use crate::host::exports::{switchyard_act, switchyard_state};
 use crate::navigation::link::switchyard_revisit;
 use crate::platform::browser::Browser;
-use crate::platform::web::exports::{switchyard_act, switchyard_state};
-use crate::views::page::CurrentPage;
+use crate::state::display::CurrentPage;
+use crate::state::page::Page;
 
 const FRAME: Duration = Duration::from_millis(20);
 /// How long a test waits for a condition before it fails.

@@ -107,7 +107,7 @@ fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
     assert!(app.state()["selected"].to_string().contains("4661"), "it opens on the first pending job");
     assert_eq!(running_workers(), 1);
     app.run_until(|state| state["captions"]["title"] == "Job 4661 should start around 15:09.");
-    let panel = &app.app.world().resource::<crate::views::situation::Observed>().scene.panel;
+    let panel = &app.app.world().resource::<crate::state::display::Observed>().scene.panel;
     assert_eq!(panel.as_ref().unwrap().awaited().unwrap().nodes.len(), 4);
     let forecast = &app.app.world().resource::<crate::features::forecast::Forecast>().view;
     let (start, blockers) = (forecast.row().unwrap().start.about.bound(), forecast.blockers().unwrap());

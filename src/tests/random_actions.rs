@@ -9,6 +9,8 @@ use bevy_window::Window;
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::{FreeRect, Projection};
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::Intent;
 use switchyard_model::{NodeId, stream};
 use switchyard_sim::{Agent, Command, Endpoint, JobState};
@@ -17,9 +19,7 @@ use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::layout::pick::bounds_of;
 
 use super::TestApp;
-use crate::output::camera::{FreeRect, Projection};
 use crate::output::render::Picture;
-use crate::output::scene::CurrentScene;
 use crate::views::captions::Captions;
 
 const FRAMES_PER_SEC: u32 = 5;

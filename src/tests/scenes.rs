@@ -8,7 +8,7 @@ use switchyard_view::scenes::{SceneControl, SceneView};
 
 use super::TestApp;
 use crate::navigation::link::{switchyard_link, switchyard_open_link};
-use crate::views::situation::Observed;
+use crate::state::display::Observed;
 
 fn open(app: &mut TestApp, link: &str) {
     assert_eq!(switchyard_open_link(link), None, "{link}");

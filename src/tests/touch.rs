@@ -2,9 +2,10 @@
 
 use bevy::input::touch::TouchPhase;
 use bevy::prelude::*;
+use switchyard_cluster3d::camera::Projection;
 
 use super::TestApp;
-use crate::output::camera::{OnPage, Projection};
+use crate::state::display::OnPage;
 
 fn touch(app: &mut TestApp, phase: TouchPhase, x: f32) {
     let position = Vec2::new(x, 300.0);

@@ -8,9 +8,9 @@ use switchyard_view::inference::Outlook;
 
 use super::start_times::ForecastSteps;
 use crate::driver::Simulation;
-use crate::navigation::Page;
 use crate::platform::clock::Instant;
-use crate::platform::redraw::RedrawState;
+use crate::state::page::Page;
+use crate::state::redraw::RedrawState;
 
 /// The time budget per frame. `IN_HASTE` applies while the run is seeking anyway.
 const BUDGET: Duration = Duration::from_millis(8);

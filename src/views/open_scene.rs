@@ -9,9 +9,9 @@ use switchyard_view::scenes::{Run, SceneViewer};
 
 use crate::driver::{FrameCost, Simulation};
 use crate::features::labs::Labs;
-use crate::navigation::Page;
 use crate::platform::clock::Instant;
-use crate::platform::redraw::RedrawState;
+use crate::state::page::Page;
+use crate::state::redraw::RedrawState;
 
 /// Predictions get a third of each frame within these bounds, so that they also finish on a machine that draws slowly.
 const BUDGET: (Duration, Duration) = (Duration::from_millis(8), Duration::from_millis(40));

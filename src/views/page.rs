@@ -5,6 +5,7 @@ use bevy::prelude::*;
 use switchyard_actions::commands::attributed;
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Coloring, Tab};
 use switchyard_controls::location::Location;
 use switchyard_panels::{PageView, TabView};
@@ -37,22 +38,15 @@ use crate::features::compare::Comparison;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
 use crate::features::terminal::Terminal;
-use crate::navigation::Page;
-use crate::output::scene::CurrentScene;
 use crate::platform::browser::Browser;
+use crate::state::display::{CurrentPage, Observed};
+use crate::state::page::Page;
 use crate::views::captions::Captions;
-use crate::views::situation::{EVERY, Observed};
-
-/// What the page shows now.
-#[derive(Resource, Default)]
-pub(crate) struct CurrentPage {
-    pub page: Option<PageView>,
-    made: Option<Made>,
-}
+use crate::views::situation::EVERY;
 
 /// What the costly views were made of, besides the situation.
 #[derive(Clone, PartialEq)]
-struct Made {
+pub(super) struct Made {
     forecast_steps: u64,
     location: Location,
     options: ViewOptions,
@@ -91,7 +85,7 @@ pub(super) fn refresh(
     sources: PageSources,
     forecast: Res<ForecastSteps>,
     time: Res<Time<Real>>,
-    mut shown: ResMut<CurrentPage>,
+    (mut shown, mut made): (ResMut<CurrentPage>, Local<Option<Made>>),
 ) {
     let PageSources { simulation, observed, page, details, .. } = &sources;
     let Some(situation) = &observed.situation else { return };
@@ -104,13 +98,13 @@ pub(super) fn refresh(
         typed: details.terminal.0.changes(),
         at: time.elapsed_secs_f64(),
     };
-    let due = shown.made.as_ref().is_none_or(|made| {
+    let due = made.as_ref().is_none_or(|made| {
         let asked = Made { forecast_steps: made.forecast_steps, at: made.at, ..now.clone() } != *made;
         asked
             || observed.is_changed()
             || made.forecast_steps != now.forecast_steps && now.at - made.at >= EVERY
     });
-    let CurrentPage { page: view, made } = &mut *shown;
+    let view = &mut shown.page;
     match view {
         // Update the clock every frame, which is cheap.
         Some(view) if !due => {

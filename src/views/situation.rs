@@ -22,20 +22,13 @@ use crate::features::compare::Surveying;
 use crate::features::files::Files;
 use crate::features::forecast::Forecast;
 use crate::features::labs::Labs;
-use crate::navigation::Page;
+use crate::state::display::Observed;
+use crate::state::page::Page;
 use crate::views::captions::Captions;
 use crate::views::open_scene::SceneSlot;
 
 /// While the run plays, the situation is derived this often, in seconds.
 pub(crate) const EVERY: f64 = 0.1;
-
-/// The latest situation, and its caption if anything has happened. A hero shows no text, so it has neither.
-#[derive(Resource, Default)]
-pub(crate) struct Observed {
-    pub(crate) situation: Option<Situation>,
-    pub(crate) story: Option<Caption>,
-    pub(crate) scene: SceneView,
-}
 
 /// What a situation was derived from.
 #[derive(Clone, Copy, PartialEq)]

@@ -6,7 +6,7 @@ use bevy::prelude::*;
 
 use crate::driver::Simulation;
 use crate::platform::clock::Instant;
-use crate::platform::redraw::RedrawState;
+use crate::state::redraw::RedrawState;
 
 /// The time budget per frame during playback, when the simulation also needs time.
 const WHILE_PLAYING: Duration = Duration::from_millis(1);

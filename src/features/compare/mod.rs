@@ -20,16 +20,15 @@ use switchyard_worker::Runner;
 
 pub(crate) use self::surveys::Surveying;
 use crate::app::{AppSystems, InputSource};
-use crate::driver::{Notice, Simulation, StartRun};
+use crate::driver::{Simulation, StartRun};
 use crate::features::Routed;
-use crate::input::intents::IntentMessage;
-use crate::navigation::{Page, navigate};
-use crate::output::accessibility::Announce;
 use crate::platform::browser::{Browser, Command};
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::StateExtras;
-use crate::platform::web::embed::CurrentSurroundings;
 use crate::platform::worker::Worker;
+use crate::state::display::CurrentSurroundings;
+use crate::state::extras::StateExtras;
+use crate::state::messages::{Announce, IntentMessage, Notice};
+use crate::state::page::{Navigator, Page};
+use crate::state::redraw::RedrawState;
 
 /// Both sides simulate their whole past, so a trace opens no later than this.
 const LATEST_OPENING: SimTime = SimTime::from_secs(12 * 3_600);
@@ -56,9 +55,9 @@ fn pair_of(simulation: &Simulation) -> Option<&Pair> {
     simulation.scene()?.session_as()
 }
 
-pub(super) fn request(world: &mut World, intent: CompareIntent) {
+pub(crate) fn request(world: &mut World, intent: CompareIntent) {
     if intent == CompareIntent::ToEnd {
-        navigate(world, Navigate::OpenDetails(Tab::Compare));
+        world.navigate(Navigate::OpenDetails(Tab::Compare));
     }
     world.write_message(Routed(intent));
 }

@@ -11,13 +11,13 @@ use switchyard_view::scenes::side_by_side::Surveys;
 use switchyard_worker::Surveyor;
 
 use super::{Outputs, pair_of};
-use crate::driver::{Notice, Simulation};
+use crate::driver::Simulation;
 use crate::features::Routed;
-use crate::output::accessibility::Announce;
 use crate::platform::browser::Command;
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
+use crate::state::extras::StateExtras;
+use crate::state::messages::{Announce, Notice};
+use crate::state::redraw::RedrawState;
 
 /// The worker gets this many requests ahead, so that it doesn't wait for a frame after each workload.
 const AHEAD: usize = 3;

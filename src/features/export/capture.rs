@@ -4,6 +4,7 @@
 
 use std::cell::RefCell;
 use std::time::Duration;
+use switchyard_cluster3d::shapes::ReducedMotion;
 use switchyard_controls::location::{Location, Navigate};
 
 use bevy::prelude::*;
@@ -14,19 +15,17 @@ use switchyard_sim::Command as Action;
 use switchyard_view::embed::Controls;
 use switchyard_view::options::ViewOptions;
 
+use crate::app::Painting;
+use crate::driver::capture::{Capture, SETTLING_FRAMES, Settings};
 use crate::driver::{ClipReplay, Simulation};
 use crate::features::baseline::Baseline;
-use crate::input::reactions::MovedOn;
-use crate::navigation::{Navigator, Page, navigate};
-use crate::output::render::Painting;
-use crate::output::scene::ReducedMotion;
 use crate::platform::browser::{Browser, Command};
-use crate::platform::idle::request_frames;
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::embed::CurrentSurroundings;
+use crate::platform::frames::request_frames;
+use crate::state::display::CurrentSurroundings;
+use crate::state::messages::MovedOn;
+use crate::state::page::{Navigator, Page};
+use crate::state::redraw::RedrawState;
 
-/// The number of warm-up frames. They last a second each, so that the new layout and the camera come to rest.
-const SETTLING_FRAMES: u32 = 8;
 /// The app's clock first jumps to a multiple of this, so that whatever blinks starts in the same phase.
 const CLOCK_GRID_SECS: u64 = 600;
 /// A clip of a broken part starts inside its node, and pulls back after this long.
@@ -42,64 +41,6 @@ enum Request {
     Start(Settings),
     Frame,
     Stop,
-}
-
-#[derive(Clone, Copy, Deserialize)]
-struct Settings {
-    width: u32,
-    height: u32,
-    is_transparent: bool,
-    has_captions: bool,
-    /// The time between the frames of a clip, or 0 for a picture.
-    frame_ms: u64,
-}
-
-/// This resource exists only while a picture or a clip is being drawn.
-#[derive(Resource)]
-pub(crate) struct Capture {
-    settings: Settings,
-    frames: u32,
-    is_frame_wanted: bool,
-    is_waiting: bool,
-    clip: Option<ClipReplay>,
-    has_acted: bool,
-    /// The number of the run to restore afterward, along with its location and options.
-    run: u64,
-    location: Location,
-    options: ViewOptions,
-}
-
-impl Capture {
-    pub(crate) const fn pixels(&self) -> UVec2 {
-        UVec2::new(self.settings.width, self.settings.height)
-    }
-
-    /// The page's width in logical pixels. Every size of one shape has the same layout, with text that can be read in a feed or on
-    /// a slide.
-    pub(crate) fn logical_width(&self) -> f32 {
-        540.0 * self.settings.width as f32 / self.pixels().min_element().max(1) as f32
-    }
-
-    pub(crate) const fn is_transparent(&self) -> bool {
-        self.settings.is_transparent
-    }
-
-    pub(crate) const fn has_captions(&self) -> bool {
-        self.settings.has_captions
-    }
-
-    pub(crate) const fn is_settling(&self) -> bool {
-        self.frames < SETTLING_FRAMES
-    }
-
-    /// Whether the app skips this frame, because the encoder or the baseline isn't ready.
-    pub(crate) const fn is_waiting(&self) -> bool {
-        self.is_waiting
-    }
-}
-
-pub(crate) fn is_waiting(capture: Option<Res<Capture>>) -> bool {
-    capture.is_some_and(|capture| capture.is_waiting)
 }
 
 /// Takes a [`Request`] as JSON.
@@ -142,7 +83,7 @@ fn start(world: &mut World, settings: Settings) {
         }
         Some(_) => location.bare(None, &[]),
     };
-    navigate(world, Navigate::Swap(Box::new(bare)));
+    world.navigate(Navigate::Swap(Box::new(bare)));
     world.write_message(MovedOn);
     world.insert_resource(Capture {
         settings,
@@ -161,7 +102,7 @@ fn stop(world: &mut World) {
     let Some(capture) = world.remove_resource::<Capture>() else { return };
     // A link or a host page may have replaced the run.
     if world.resource::<Simulation>().run_id == capture.run {
-        navigate(world, Navigate::Swap(Box::new(capture.location)));
+        world.navigate(Navigate::Swap(Box::new(capture.location)));
         world.resource_mut::<Page>().options = capture.options;
         if let Some(clip) = capture.clip {
             world.resource_mut::<Simulation>().end_clip(clip);

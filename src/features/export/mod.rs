@@ -4,6 +4,7 @@ mod capture;
 
 use bevy::prelude::*;
 use bevy_window::Window;
+use switchyard_cluster3d::camera::FreeRect;
 use switchyard_controls::intent::{ExportIntent, File};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
@@ -11,21 +12,18 @@ use switchyard_panels::Theme;
 use switchyard_panels::export::export_ui;
 use switchyard_view::export::Export;
 
-pub(crate) use self::capture::{Capture, is_waiting};
-use crate::app::AppSystems;
-use crate::driver::{Notice, Purpose, Simulation};
+use crate::app::{AppSystems, Drawing, Painting};
+use crate::driver::capture::Capture;
+use crate::driver::{Purpose, Simulation};
 use crate::features::Routed;
 use crate::features::baseline::Baseline;
-use crate::navigation::Page;
-use crate::output::camera::FreeRect;
-use crate::output::panels::Drawing;
-use crate::output::render::Painting;
-use crate::output::split::Split;
-use crate::output::theme::Look;
+use crate::features::split::Split;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::platform::redraw::is_awake;
-use crate::views::situation::Observed;
+use crate::state::display::{Look, Observed};
+use crate::state::messages::Notice;
+use crate::state::page::Page;
+use crate::state::redraw::is_awake;
 
 #[derive(Resource, Default)]
 struct Dialog {
@@ -107,17 +105,6 @@ fn handle_intents(
     if dialog.export.take_if(|_| !page.layers().export).is_some() {
         simulation.playback.playing |= dialog.was_playing;
     }
-}
-
-/// Saves the scenario of a loaded run that hasn't started, and its jobs if they are a separate file.
-pub(crate) fn save_scenario(browser: &Browser, source: &RunSource) -> Result<(), String> {
-    let export = Export::of(source, &source.loaded_world().map_err(|error| error.to_string())?);
-    let offered = export.rows(false).into_iter().flat_map(|row| row.files);
-    for file in offered.filter(|file| matches!(file, File::Scenario | File::Jobs)) {
-        let bytes = &export.bytes(*file, None)?;
-        browser.run(Command::Save { name: &export.name(*file), mime: file.format().1, bytes });
-    }
-    Ok(())
 }
 
 /// A lab controls its own time, so it can't be rewound for a clip.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_cluster3d::camera::LookAt;
 use switchyard_controls::intent::{FullPage, LabIntent};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
@@ -12,11 +13,10 @@ use switchyard_link::Display;
 
 use super::{DroppedLab, LabMessage, Labs, fetch};
 use crate::driver::{Playback, Simulation, StartRun};
-use crate::navigation::Page;
-use crate::navigation::link::Opener;
-use crate::output::camera::LookAt;
 use crate::platform::browser::{Browser, Command, Saved};
-use crate::platform::redraw::RedrawState;
+use crate::state::link::Opener;
+use crate::state::page::Page;
+use crate::state::redraw::RedrawState;
 
 /// Opens an incident through its link.
 fn open_incident(opener: &mut Opener, ticket: Ticket) {
@@ -109,7 +109,7 @@ pub(super) fn take_input(
             (LabMessage::Intent(LabIntent::ShareRound), Some(current))
                 if let Some((base, _)) = &labs.last =>
             {
-                crate::navigation::link::share_round(&browser, base, &current.session);
+                crate::state::link::share_round(&browser, base, &current.session);
             }
             (LabMessage::Restart, _) if labs.is_confirming || opener.restart_figure() => {}
             (LabMessage::Restart, Some(current)) => {

@@ -20,25 +20,17 @@ use switchyard_panels::LearnView;
 use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
 
-use crate::app::AppSystems;
-use crate::driver::{Notice, Playback, Simulation, StartRun};
+use crate::app::{AppSystems, Lessons, Simulating};
+use crate::driver::{Playback, Simulation, StartRun};
 use crate::features::script::Scripting;
-use crate::input::intents::IntentMessage;
-use crate::navigation::{Navigator, Page};
-use crate::output::accessibility::Announce;
 use crate::platform::browser::{Browser, Command, Download, LoadError};
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::StateExtras;
+use crate::state::extras::StateExtras;
+use crate::state::messages::{Announce, DroppedLab, IntentMessage, Notice};
+use crate::state::page::{Navigator, Page};
+use crate::state::redraw::RedrawState;
 
 const LIST: &str = "labs/index.json";
 const GLOSSARY: &str = "labs/glossary.json";
-
-/// A dropped file that is meant as a lab or an incident.
-#[derive(Message)]
-pub(crate) enum DroppedLab {
-    Lab(Arc<str>, String),
-    Incident(Arc<str>, String),
-}
 
 /// The systems that move a lab on.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -303,11 +295,9 @@ impl Labs {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Labs>().add_message::<DroppedLab>().add_message::<LabMessage>();
-    app.add_systems(
-        Update,
-        (input::take_input, direct).chain().in_set(Directing).in_set(AppSystems::RunLessons),
-    );
+    app.init_resource::<Labs>().add_message::<LabMessage>();
+    app.add_systems(Lessons, (input::take_input, direct).chain().in_set(Directing));
+    app.add_systems(Update, choose_twin.in_set(Simulating::ChooseTwin));
     app.add_systems(Update, (end_replaced_lesson, show, report_lesson).chain().in_set(AppSystems::Gather));
     app.add_systems(Update, (resume::save_lab, resume::save_incident).in_set(AppSystems::Publish));
     app.add_systems(Update, follow_page.in_set(AppSystems::Narrate));
@@ -371,6 +361,11 @@ fn direct(
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
         }
     }
+}
+
+fn choose_twin(labs: Res<Labs>, mut simulation: ResMut<Simulation>) {
+    let has_sides = labs.session(simulation.run_id).and(labs.view()).is_some_and(|lab| lab.sides.is_some());
+    simulation.show_baseline_beside(has_sides);
 }
 
 fn end_replaced_lesson(mut labs: ResMut<Labs>, mut simulation: ResMut<Simulation>) {

@@ -1,26 +1,21 @@
 //! Opens links, tracks the link to the current view and keeps the address bar in sync.
 #![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
 
-pub(super) mod address;
 mod current;
 mod open;
 mod pending;
-mod request;
 
 use std::cell::RefCell;
 
 use bevy::prelude::*;
-pub(crate) use current::{
-    RunLink, fragment, has_own_files, is_private, plan_link, share_plan, share_round, shown,
-};
-pub(crate) use open::Opener;
-pub(crate) use request::{Arrival, Request};
 
-use super::modes::LinkState;
-use super::{History, Page};
+use super::History;
 use crate::app::{AppSystems, BeforeSimulate};
 use crate::platform::browser::{Browser, Command};
-use crate::platform::idle::request_frames;
+use crate::platform::frames::request_frames;
+use crate::state::link::{Opener, Request, address, fragment};
+use crate::state::modes::LinkState;
+use crate::state::page::Page;
 
 thread_local! {
     /// The link that a script or the browser has asked for since the last frame, and its history entry if that is known.
@@ -39,7 +34,7 @@ pub(crate) enum Share {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_message::<Share>();
+    app.add_message::<Share>().init_non_send::<open::Progress>();
     app.add_systems(PreUpdate, receive);
     let opening = (open::begin, open::work.run_if(in_state(LinkState::Opening))).chain();
     app.add_systems(OnExit(LinkState::Opening), open::finish);

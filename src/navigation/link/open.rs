@@ -1,15 +1,14 @@
-//! The state of opening a link, from the request until its run is on the page or it has failed.
+//! Opens the link that has been asked for, and hands its parts to the run and the features.
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
+use switchyard_cluster3d::camera::LookAt;
 use switchyard_controls::location::Navigate;
 use switchyard_link::{Base, Camera, Display, Link, Presentation};
 use switchyard_view::embed::Controls;
 use switchyard_view::host::Refusal;
 
 use super::pending::{Outcome, PendingLink};
-use super::request::{Arrival, Request, refusal};
-use super::{RunLink, address, current};
 use crate::driver::Simulation;
 use crate::features::cluster_builder::Planning;
 use crate::features::compare::Comparison;
@@ -17,130 +16,12 @@ use crate::features::forecast::Forecast;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
 use crate::features::script::Scripting;
-use crate::navigation::modes::{LinkState, SwitchState};
-use crate::navigation::{self, Navigator, Page};
-use crate::output::camera::LookAt;
+use crate::navigation;
 use crate::platform::browser::{Browser, Command};
-use crate::platform::redraw::RedrawState;
-
-#[derive(Default)]
-enum State {
-    #[default]
-    Idle,
-    Requested(Box<Request>),
-    Working(Box<Request>, Box<PendingLink>),
-    /// A host page has dropped the link, and the page still has to clean up after it.
-    Dropped,
-}
-
-/// The resource that opens links, one at a time. It is not `Send`, because a replay that it runs may hold a callback.
-pub(crate) struct Opener {
-    browser: Browser,
-    state: State,
-    /// The link that has opened, until the history has recorded it.
-    arrival: Option<Arrival>,
-    holds_first_picture: bool,
-    failure: Option<Refusal>,
-    /// The last link that was opened. The files in it aren't the visitor's own.
-    pub(crate) linked: Link,
-}
-
-impl Opener {
-    /// An opener that is working on the link with which the page starts, if there is a valid one.
-    pub(crate) fn at_start(browser: &Browser) -> Opener {
-        let mut opener = Opener {
-            browser: browser.clone(),
-            state: State::Idle,
-            arrival: None,
-            holds_first_picture: false,
-            failure: None,
-            linked: default(),
-        };
-        let fragment = browser.first_link();
-        if !fragment.is_empty()
-            && let Err(problem) = opener.open(&fragment)
-        {
-            opener.fail(problem);
-        }
-        if let State::Requested(request) = &mut opener.state
-            && !request.keeps_run
-        {
-            opener.holds_first_picture = true;
-            // The link only restores a visitor's file after a crash.
-            if has_new_file(&request.link, &Link::read(&browser.link_in_address()).unwrap_or_default()) {
-                (request.arrival.text, request.is_private) = (None, true);
-            }
-            current::set(Some(RunLink {
-                link: Link::clone(&request.link),
-                run_id: 0,
-                has_dropped_demand: false,
-                contains_own_file: request.is_private,
-                is_private: request.is_private,
-            }));
-        }
-        opener
-    }
-
-    /// Whether the link contains a file that the visitor has dropped.
-    pub(super) fn is_new_file_in(&self, link: &Link) -> bool {
-        has_new_file(link, &self.linked)
-    }
-
-    /// Starts opening a link, in place of any that is under way.
-    pub(crate) fn open(&mut self, fragment: &str) -> Result<(), Refusal> {
-        Request::read(fragment).map(|request| self.start(request))
-    }
-
-    /// Restarts an embedded figure from the link that its author gave it, unless the visitor's own file is running.
-    /// Returns whether it did.
-    pub(crate) fn restart_figure(&mut self) -> bool {
-        let link = self.browser.figure_start().filter(|_| !current::is_private());
-        link.is_some_and(|link| self.open(&link).is_ok())
-    }
-
-    pub(crate) fn start(&mut self, mut request: Request) {
-        request.link.questions &= self.browser.has_controls();
-        (self.state, self.failure) = (State::Requested(Box::new(request)), None);
-    }
-
-    /// Drops the link that is under way, without reporting a failure.
-    pub(crate) fn cancel(&mut self) {
-        if self.is_opening() {
-            self.state = State::Dropped;
-        }
-    }
-
-    /// True from the request for another run until that is shown or has failed.
-    pub(crate) fn is_opening(&self) -> bool {
-        matches!(&self.state, State::Requested(request) | State::Working(request, _) if !request.keeps_run)
-    }
-
-    /// Whether the loading card should stay, because the scene below it isn't the link's run yet.
-    pub(crate) const fn holds_first_picture(&self) -> bool {
-        self.holds_first_picture
-    }
-
-    pub(crate) const fn take_arrival(&mut self) -> Option<Arrival> {
-        self.arrival.take()
-    }
-
-    /// Why the last link didn't reach the screen.
-    pub(crate) const fn take_failure(&mut self) -> Option<Refusal> {
-        self.failure.take()
-    }
-
-    fn fail(&mut self, refusal: Refusal) {
-        self.browser.run(Command::ShowLinkError(&refusal.message));
-        self.failure = Some(refusal);
-    }
-}
-
-/// Whether `link` contains a whole file that `known` doesn't.
-fn has_new_file(link: &Link, known: &Link) -> bool {
-    let base = &link.origin.base;
-    base.is_file() && !base.is_variant_of(&known.origin.base)
-        || link.hardware_files().iter().any(|hardware| !known.hardware_files().contains(hardware))
-}
+use crate::state::link::{Arrival, Opener, OpenerState, Request, address, refusal, shown};
+use crate::state::modes::{LinkState, SwitchState};
+use crate::state::page::{Navigator, Page};
+use crate::state::redraw::RedrawState;
 
 /// The resources that opening a link changes.
 #[derive(SystemParam)]
@@ -229,30 +110,42 @@ impl LinkTargets<'_, '_> {
 }
 
 pub(super) fn begin(opener: NonSend<Opener>, mut commands: Commands) {
-    if !matches!(opener.state, State::Idle) {
+    if !matches!(opener.state, OpenerState::Idle) {
         commands.switch_to(LinkState::Opening);
     }
 }
 
-pub(super) fn work(mut opener: NonSendMut<Opener>, browser: Res<Browser>, mut shown: LinkTargets) {
-    let (request, mut pending) = match std::mem::take(&mut opener.state) {
-        State::Requested(request) if request.keeps_run => {
+/// The work on the link that is being opened. It is not `Send`, because a replay that it runs may hold a callback.
+#[derive(Default)]
+pub(super) struct Progress(Option<Box<PendingLink>>);
+
+pub(super) fn work(
+    mut opener: NonSendMut<Opener>,
+    mut progress: NonSendMut<Progress>,
+    browser: Res<Browser>,
+    mut shown: LinkTargets,
+) {
+    let (request, mut pending) = match (std::mem::take(&mut opener.state), progress.0.take()) {
+        (OpenerState::Requested(request), _) if request.keeps_run => {
             opener.arrival = Some(shown.move_to(*request));
             address::mark_stale();
             return shown.commands.switch_to(LinkState::Idle);
         }
-        State::Requested(request) => {
+        (OpenerState::Requested(request), _) => {
             let link = Link::clone(&request.link);
             (request, Box::new(PendingLink::new(link, &shown.simulation, &mut shown.labs, &browser)))
         }
-        State::Working(request, pending) => (request, pending),
-        State::Idle | State::Dropped => {
+        (OpenerState::Working(request), Some(pending)) => (request, pending),
+        _ => {
             forget_address(&browser, &shown.simulation);
             return shown.commands.switch_to(LinkState::Idle);
         }
     };
     match pending.advance(&browser, &mut shown.simulation, &mut shown.labs, &mut opener.holds_first_picture) {
-        Ok(Outcome::Pending) => return opener.state = State::Working(request, pending),
+        Ok(Outcome::Pending) => {
+            (opener.state, progress.0) = (OpenerState::Working(request), Some(pending));
+            return;
+        }
         Ok(Outcome::Ready) => {
             if !request.is_private {
                 opener.linked = Link::clone(&request.link);

@@ -8,26 +8,22 @@ use bevy::prelude::*;
 use egui::Event;
 use serde_json::{Value, json};
 use switchyard_actions::operations::chain::Chain;
+use switchyard_cluster3d::camera::FreeRect;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_panels::access::{Item, regions};
 use switchyard_view::announce::{Topic, describe_scene};
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::input::reactions::Interacted;
-use crate::output::camera::FreeRect;
-use crate::output::scene::CurrentScene;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet, EguiPrimaryContextPass};
-use crate::views::situation::Observed;
+use crate::state::display::Observed;
+use crate::state::messages::Interacted;
 
 /// How often the tree is rebuilt when there is no input, in seconds.
 const EVERY_SECS: f64 = 1.0;
 /// Number of passes that rebuild the tree after input. The intent, its view and sizing a new area each take one.
 const PASSES_AFTER_INPUT: u8 = 5;
-
-/// A sentence for the live region.
-#[derive(Message, Clone, Debug)]
-pub(crate) struct Announce(pub(crate) Topic, pub(crate) String);
 
 #[derive(Resource, Default)]
 pub(crate) struct Mirrored {
@@ -48,7 +44,7 @@ impl Mirrored {
 pub(crate) struct Mirroring;
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_message::<Announce>().insert_resource(Mirrored { passes_due: PASSES_AFTER_INPUT, ..default() });
+    app.insert_resource(Mirrored { passes_due: PASSES_AFTER_INPUT, ..default() });
     app.add_systems(Update, prepare.in_set(AppSystems::ApplyIntents));
     app.add_systems(EguiPrimaryContextPass, record_click);
     app.add_systems(PostUpdate, publish.in_set(Mirroring).after(EguiPostUpdateSet::ProcessOutput));

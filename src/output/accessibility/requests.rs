@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use egui::accesskit::{Action, ActionData, ActionRequest, NodeId, TreeId};
 use egui::{Event, Key, Modifiers};
 
-use crate::platform::idle::request_frames;
+use crate::platform::frames::request_frames;
 
 thread_local! {
     static EVENTS: RefCell<Vec<Event>> = const { RefCell::new(Vec::new()) };

@@ -11,7 +11,7 @@ use switchyard_view::layout::pick::Bounds;
 use switchyard_view::scene_notes::{Priority, SceneNote};
 
 use super::labeling::{Labeling, Placed};
-use crate::output::camera::OnPage;
+use crate::state::display::OnPage;
 
 /// How much of a service's front its status sign takes, in meters.
 const SIGN_WIDTH: f32 = 0.36;

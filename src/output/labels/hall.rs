@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
+use switchyard_cluster3d::camera::Projection;
+use switchyard_cluster3d::shapes::ReducedMotion;
 use switchyard_model::NodeId;
 use switchyard_panels::{Overlay, PULSE_SECS};
 use switchyard_view::embed::Controls;
@@ -11,11 +13,8 @@ use switchyard_view::layout::labels::pod_names;
 use switchyard_view::layout::pins::pins;
 use switchyard_view::scene_state::SceneState;
 
-use crate::output::camera::{OnPage, Projection};
-use crate::output::scene::ReducedMotion;
-use crate::platform::redraw::RedrawState;
-use crate::platform::web::embed::CurrentSurroundings;
-use crate::views::situation::Observed;
+use crate::state::display::{CurrentSurroundings, Observed, OnPage};
+use crate::state::redraw::RedrawState;
 
 /// A smaller scene has no room for the names of the pods.
 const SMALLEST: egui::Vec2 = egui::vec2(560.0, 240.0);

@@ -1,6 +1,7 @@
 //! Finds the nodes and the pending jobs of Jobs by hand on the page, so that they can be labeled.
 
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::Projection;
 use switchyard_controls::scenes::jobs::TableSession;
 use switchyard_exercises::names::Names;
 use switchyard_panels::JobLetter;
@@ -10,7 +11,6 @@ use switchyard_view::scene_state::SceneState;
 
 use super::labeling::on_screen;
 use crate::driver::Simulation;
-use crate::output::camera::Projection;
 
 pub(super) fn job_letters(scene: &SceneState, projection: &Projection) -> Vec<JobLetter> {
     let nodes = scene.racks.iter().flat_map(|rack| &rack.nodes).filter_map(|node| {

@@ -2,6 +2,7 @@
 
 use bevy::math::Vec3;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::Projection;
 use switchyard_panels::{Overlay, ScreenLabel};
 use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
 use switchyard_view::layout::control::wire;
@@ -12,7 +13,7 @@ use switchyard_view::scene_state::{Role, SceneState};
 use switchyard_view::staging::Formation;
 
 use super::steady::Steady;
-use crate::output::camera::{OnPage, Projection};
+use crate::state::display::OnPage;
 
 /// Texts with their places on the page.
 pub(super) type Placed = Vec<(String, egui::Rect)>;

@@ -1,6 +1,7 @@
 //! The labels over two clusters: the marked job on each, and a scheduler without backfill.
 
 use bevy::prelude::*;
+use switchyard_cluster3d::camera::Projection;
 use switchyard_panels::Overlay;
 use switchyard_view::captions::{Anchor, Note, inscribed_bounds, scenery_bounds};
 use switchyard_view::layout::inscriptions::inscriptions;
@@ -11,8 +12,7 @@ use switchyard_view::scenes::side_by_side::{job_note, order_note};
 use super::labeling::{Labeling, Placed};
 use super::steady::Steady;
 use crate::driver::Simulation;
-use crate::output::camera::Projection;
-use crate::output::split::Split;
+use crate::features::split::Split;
 
 /// A smaller cluster has no room for a label that the visitor didn't ask for.
 const ROOMY: egui::Vec2 = egui::vec2(400.0, 220.0);

@@ -5,7 +5,7 @@
 
 use switchyard_view::captions::{Anchor, Note};
 
-use crate::output::camera::Projection;
+use switchyard_cluster3d::camera::Projection;
 
 /// How long a label stays away, in seconds.
 const REST_SECS: f32 = 8.0;

@@ -1,14 +1,14 @@
 //! Draws the page that covers the cluster.
 
 use bevy::prelude::*;
+use switchyard_cluster3d::camera::FreeRect;
 use switchyard_panels::{FullPageView, full_page_ui};
 
-use super::Drawing;
+use crate::app::Drawing;
 use crate::features::labs::Labs;
-use crate::navigation::Page;
-use crate::output::camera::FreeRect;
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::views::page::CurrentPage;
+use crate::state::display::CurrentPage;
+use crate::state::page::Page;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));

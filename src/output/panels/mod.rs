@@ -11,37 +11,27 @@ use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::words::side_name;
+use switchyard_cluster3d::camera::{FreeRect, Orbit, Projection};
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, blank_ui, draw_digits, pen_ui};
 use switchyard_sim::Endpoint;
 use switchyard_view::clues::CluePlaces;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::stroke::hosts;
 
-use crate::app::{AppSystems, InputSource};
+use crate::app::{AppSystems, Drawing, InputSource};
 use crate::driver::Simulation;
-use crate::features::export::Capture;
+use crate::driver::capture::Capture;
 use crate::features::present::Presenter;
 use crate::features::script::Scripting;
+use crate::features::split::{Split, on_canvas};
 use crate::features::terminal::Terminal;
-use crate::input::intents::IntentMessage;
-use crate::navigation::Page;
-use crate::output::camera::{FreeRect, InputCapture, OnPage, Orbit, Projection};
 use crate::output::labels::Drawn;
-use crate::output::scene::CurrentScene;
-use crate::output::split::{Split, on_canvas};
-use crate::output::theme::Look;
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::platform::web::embed::CurrentSurroundings;
+use crate::state::display::{CurrentPage, CurrentSurroundings, InputCapture, Look, OnPage, PanelIntents};
+use crate::state::messages::IntentMessage;
+use crate::state::page::Page;
 use crate::views::captions::Captions;
-use crate::views::page::CurrentPage;
-
-/// The system set that draws the page. Overlays are drawn after it.
-#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Drawing;
-
-/// The intents from the most recent draw.
-#[derive(Resource, Default)]
-pub(crate) struct PanelIntents(pub(crate) Outbox);
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(PanelIntents::default()).add_plugins(full_page::plugin);
@@ -89,7 +79,7 @@ fn draw(
     (shown, page, simulation, scene): (Res<CurrentPage>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
     (captions, mut drawn_caption): (Res<Captions>, ResMut<Drawn>),
     (mut intents, capture): (ResMut<PanelIntents>, Option<Res<Capture>>),
-    (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::platform::redraw::RedrawState>),
+    (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::state::redraw::RedrawState>),
     (presenter, mut scripting): (Res<Presenter>, ResMut<Scripting>),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;

@@ -8,6 +8,8 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use serde_json::Value;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::{Orbit, Projection};
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, Tab};
 use switchyard_model::NodeId;
 use switchyard_sim::Command;
@@ -16,9 +18,8 @@ use switchyard_view::scene_state::Health;
 
 use super::Visit;
 use crate::driver::Simulation;
-use crate::output::camera::{OnPage, Orbit, Projection};
-use crate::output::scene::CurrentScene;
 use crate::platform::gui::{EguiContext, EguiOutput};
+use crate::state::display::OnPage;
 
 const SIZES: [(f32, f32); 4] = [(1_280.0, 720.0), (390.0, 844.0), (640.0, 480.0), (1_920.0, 1_080.0)];
 /// The bounds of a glyph include its antialiased edge.

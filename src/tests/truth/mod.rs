@@ -25,6 +25,7 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use switchyard_actions::baseline::Reference;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, JobIntent};
 use switchyard_controls::scenes::Scene;
 use switchyard_fabric::Part;
@@ -38,9 +39,8 @@ use self::oracle::{Oracle, Replay};
 use super::TestApp;
 use super::fake_browser::FakeBrowser;
 use crate::features::baseline::Baseline;
-use crate::output::scene::CurrentScene;
+use crate::state::display::CurrentPage;
 use crate::views::captions::Captions;
-use crate::views::page::CurrentPage;
 
 /// The page updates its text ten times per second, so every frame of this length has to be exact.
 const FRAME: Duration = Duration::from_millis(101);

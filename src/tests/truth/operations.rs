@@ -4,6 +4,7 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use switchyard_actions::operations::chain::ServiceId;
 use switchyard_actions::operations::{Check, Failure};
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, Tab};
 use switchyard_model::stream;
 use switchyard_sim::Event::Found;
@@ -15,7 +16,6 @@ use super::Visit;
 use super::claims::{Claim, count, is_about};
 use super::oracle::Oracle;
 use crate::navigation::link::switchyard_link;
-use crate::output::scene::CurrentScene;
 
 pub(super) const CLAIMS: &[Claim] = &[
     ("which failure stops jobs from starting?", |o, _| o.world.operations().active().is_empty()),

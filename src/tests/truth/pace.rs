@@ -12,8 +12,8 @@ use switchyard_controls::scenes::nvl72::RackJob;
 use switchyard_sim::Command;
 
 use super::{FRAME, Visit};
-use crate::output::camera::Orbit;
-use crate::output::scene::CurrentScene;
+use switchyard_cluster3d::camera::Orbit;
+use switchyard_cluster3d::shapes::CurrentScene;
 
 const WORDS_PER_SECOND: f32 = 4.0;
 /// A label that returns sooner than this has blinked, in seconds.

@@ -5,6 +5,7 @@ use bevy_window::Window;
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::Intent;
 use switchyard_controls::scenes::side_by_side::{LEFT, Pair, Side};
 use switchyard_model::stream;
@@ -15,9 +16,8 @@ use switchyard_view::scenes::side_by_side::SideOption;
 use super::super::fake_browser::stall_workers;
 use super::Visit;
 use super::claims::captures;
+use crate::features::split::Split;
 use crate::navigation::link::switchyard_link;
-use crate::output::scene::CurrentScene;
-use crate::output::split::Split;
 
 impl Visit {
     fn side_by_side(keys: &str) -> Visit {

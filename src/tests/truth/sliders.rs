@@ -9,8 +9,8 @@ use super::Visit;
 use super::claims::{number, secs};
 use super::hall::allows;
 use super::oracle::Replay;
+use crate::state::display::Observed;
 use crate::views::open_scene::SceneSlot;
-use crate::views::situation::Observed;
 
 fn scene(visit: &Visit) -> &SceneView {
     &visit.app.app.world().resource::<Observed>().scene
@@ -68,7 +68,7 @@ fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
     let title = visit.captions().shown().title.clone();
     let predicted = title.split_once("expected to lose ").unwrap().1;
     assert!(allows(predicted, secs_lost(&visit)), "the first frame has the answer");
-    assert!(crate::navigation::link::fragment().contains("crash_node"));
+    assert!(crate::state::link::fragment().contains("crash_node"));
     while visit.app.simulation().world().interventions().is_empty() {
         visit.wait(1);
     }

@@ -131,7 +131,7 @@ fn a_link_keeps_each_new_action_and_undo_takes_it_back() {
     }
     visit.press(Intent::Pause);
     let (digest, title) = (visit.app.simulation().world().digest(), visit.captions().shown().title.clone());
-    assert_eq!(crate::navigation::link::switchyard_open_link(&crate::navigation::link::fragment()), None);
+    assert_eq!(crate::navigation::link::switchyard_open_link(&crate::state::link::fragment()), None);
     visit.app.run_until(|state| state["opening"] == false);
     assert_eq!((visit.app.simulation().world().digest(), &visit.captions().shown().title), (digest, &title));
     (0..4).for_each(|_| visit.press(Intent::Undo));

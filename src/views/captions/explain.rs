@@ -3,6 +3,8 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::Projection;
+use switchyard_cluster3d::shapes::{CurrentScene, Hovered, Selected};
 use switchyard_controls::intent::Intent;
 use switchyard_panels::HoverTag;
 use switchyard_view::announce::Topic;
@@ -15,10 +17,8 @@ use switchyard_view::scene_state::SceneState;
 
 use super::EVERY;
 use crate::driver::Simulation;
-use crate::input::pointer::Clicked;
-use crate::output::accessibility::Announce;
-use crate::output::camera::{InputCapture, Projection};
-use crate::output::scene::{CurrentScene, Hovered, Selected};
+use crate::state::display::InputCapture;
+use crate::state::messages::{Announce, Clicked};
 
 /// Steers the tour that explains the scene.
 #[derive(Message)]

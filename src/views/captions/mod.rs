@@ -6,6 +6,8 @@ pub(crate) mod seeking;
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::Orbit;
+use switchyard_cluster3d::shapes::{CurrentScene, Ringed, Selected};
 use switchyard_controls::intent::{FullPage, Intent, Tab};
 use switchyard_controls::location::Tool;
 use switchyard_lessons::lab::{Diagram, LabView};
@@ -21,22 +23,19 @@ use switchyard_view::raft::bring_replicas_forward;
 use self::explain::Explanation;
 pub(crate) use self::explain::TourMessage;
 use crate::app::{AppSystems, BeforeSimulate};
-use crate::driver::{Notice, Simulation};
+use crate::driver::{LastRestart, Simulation};
 use crate::features::baseline::Baseline;
 use crate::features::hero::Hero;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
 use crate::features::script::Scripting;
 use crate::features::script_replay::Following;
-use crate::input::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
-use crate::navigation::{History, Page};
-use crate::output::accessibility::Announce;
-use crate::output::camera::Orbit;
-use crate::output::scene::{CurrentScene, Ringed, Selected};
 use crate::platform::browser::Browser;
-use crate::platform::redraw::RedrawState;
-use crate::views::page::CurrentPage;
-use crate::views::situation::{EVERY, Observed};
+use crate::state::display::{CurrentPage, Observed};
+use crate::state::messages::{Announce, Interacted, LookedAway, MovedOn, Notice, Picked, TimeJump};
+use crate::state::page::Page;
+use crate::state::redraw::RedrawState;
+use crate::views::situation::EVERY;
 
 /// A longer gap between frames means the tab was hidden, so it doesn't count as reading time.
 const LONGEST_FRAME: f64 = 1.0;
@@ -176,7 +175,7 @@ fn narrate(
     (scene, baseline, labs): (Res<CurrentScene>, Res<Baseline>, Res<Labs>),
     (page, shown, explanation, presenter): (Res<Page>, Res<CurrentPage>, Res<Explanation>, Res<Presenter>),
     (window, scripting, orbit, browser): (Single<&Window>, Res<Scripting>, Res<Orbit>, Res<Browser>),
-    (following, history): (NonSend<Following>, Res<History>),
+    (following, last_restart): (NonSend<Following>, Res<LastRestart>),
     (time, mut last, mut seeking): (Res<Time<Real>>, Local<f64>, Local<seeking::Seeking>),
     mut captions: ResMut<Captions>,
     (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
@@ -207,7 +206,7 @@ fn narrate(
     let details = shown.page.as_ref().and_then(|page| page.tab.as_ref());
     // A notice keeps repairs and Undo, so that several actions can be undone in a row.
     let undo = captions.story.offers.iter().filter(|offer| offer.reverts() && labs.view().is_none());
-    let undo_restart = || history.can_undo_restart(&simulation).then(|| Offer::new("Undo", Intent::Undo));
+    let undo_restart = || last_restart.can_undo(&simulation).then(|| Offer::new("Undo", Intent::Undo));
     let mut wanted = (captions.notice.as_ref())
         .map(|(notice, _)| Caption {
             offers: undo.cloned().chain(undo_restart()).collect(),

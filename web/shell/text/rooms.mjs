@@ -28,6 +28,8 @@ export function measureSoon() {
 }
 
 function measure() {
+  // The app's first frame runs before its functions can be called.
+  if (!window.wasmBindings) return void requestAnimationFrame(measure);
   isDue = false;
   keepHeights();
   const origin = layout.getBoundingClientRect();

@@ -2,10 +2,10 @@
 
 use bevy::prelude::*;
 
-use crate::navigation::link::Opener;
+use crate::state::link::Opener;
 
-/// The frame that is shown first, counted from 0.
-const FIRST_SHOWN: u32 = 2;
+/// The frame that is shown first, counted from 0. By then, the browser has reported its layout, and the camera has followed it.
+const FIRST_SHOWN: u32 = 4;
 
 /// How many frames have been painted.
 #[derive(Resource, Default)]

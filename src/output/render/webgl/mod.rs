@@ -7,6 +7,7 @@ mod texture_copies;
 
 use bevy::prelude::*;
 use bevy_egui::{EguiOutput, EguiRenderOutput};
+use switchyard_cluster3d::camera::Projection;
 use switchyard_cluster3d::render::{Gl, ScenePainter};
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlCanvasElement;
@@ -17,11 +18,10 @@ use self::texture_copies::TextureCopies;
 use super::quality::{Governor, Quality};
 use super::{Painting, Picture};
 use crate::driver::FrameCost;
-use crate::features::export::Capture;
-use crate::output::camera::Projection;
-use crate::output::split::{Split, on_canvas};
+use crate::driver::capture::Capture;
+use crate::features::split::{Split, on_canvas};
 use crate::platform::browser::{Browser, Command};
-use crate::platform::redraw::{RedrawState, is_awake};
+use crate::state::redraw::{RedrawState, is_awake};
 
 /// The rendering context and the scene and panel renderers.
 struct Painters {
@@ -105,7 +105,7 @@ fn paint(
     let Some((scene, panel_painter)) = renderers else { return };
     // A still picture has no frame rate to keep up.
     let quality = pinned.unwrap_or_else(|| {
-        if redraw.is_moving() && capture.is_none() {
+        if redraw.is_moving && capture.is_none() {
             governor.count(time.delta_secs_f64(), cost.elapsed_secs());
             governor.quality
         } else {

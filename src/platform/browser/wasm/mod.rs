@@ -2,8 +2,7 @@
 
 mod console;
 mod fetch;
-mod files;
-mod shell;
+pub(crate) mod shell;
 mod worker;
 
 use std::sync::Arc;

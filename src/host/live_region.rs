@@ -8,13 +8,12 @@ use switchyard_view::announce::{Announcer, Seen, Topic};
 use switchyard_view::inspector::InspectorView;
 
 use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation};
+use crate::driver::Simulation;
 use crate::features::baseline::Baseline;
 use crate::features::hero::Hero;
-use crate::input::reactions::{Confirmation, TimeJump};
-use crate::navigation::Page;
-use crate::output::accessibility::Announce;
 use crate::platform::browser::{Browser, Command};
+use crate::state::messages::{Announce, Confirmation, Notice, TimeJump};
+use crate::state::page::Page;
 use crate::views::captions::{Captions, Jumping};
 
 #[derive(Default)]

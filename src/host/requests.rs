@@ -1,19 +1,19 @@
 //! Carries out a host page's requests, one at a time, and reports to it. `web/shell/messages.mjs` checks and queues them.
 
 use bevy::prelude::*;
+use switchyard_cluster3d::shapes::Selected;
 use switchyard_controls::intent::Intent;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::host::{EventCursor, PageState, Refusal, Request, State as HostState};
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::input::intents::IntentMessage;
-use crate::input::reactions::TimeJump;
-use crate::navigation::Page;
-use crate::navigation::link::{self, Opener};
-use crate::navigation::modes::LinkState;
-use crate::output::scene::Selected;
 use crate::platform::browser::{Browser, Command};
+use crate::state::link;
+use crate::state::link::Opener;
+use crate::state::messages::{IntentMessage, TimeJump};
+use crate::state::modes::LinkState;
+use crate::state::page::Page;
 
 /// When to reply to the pending request.
 #[derive(Clone, Copy, PartialEq, Eq)]

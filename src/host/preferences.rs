@@ -5,10 +5,10 @@ use bevy_window::Window;
 use switchyard_view::embed::Controls;
 use switchyard_view::page_scale::page_scale;
 
-use super::embed::CurrentSurroundings;
-use crate::features::export::Capture;
-use crate::navigation::Page;
+use crate::driver::capture::Capture;
 use crate::platform::browser::Browser;
+use crate::state::display::CurrentSurroundings;
+use crate::state::page::Page;
 
 /// The default browser font size, in pixels.
 const USUAL_PX: f32 = 16.0;

@@ -2,6 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::{Aiming, Projection};
 use switchyard_cluster3d::second_cluster::SecondCluster;
 use switchyard_controls::intent::{Intent, Tab};
 use switchyard_controls::scenes::side_by_side::{LEFT, Pair};
@@ -15,8 +16,7 @@ use switchyard_view::scenes::side_by_side::SideOption;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::output::camera::{Aiming, Projection};
-use crate::platform::redraw::RedrawState;
+use crate::state::redraw::RedrawState;
 
 #[derive(Resource, Default)]
 pub(crate) struct Split {
@@ -65,7 +65,7 @@ impl Split {
             builder.staging = main.staging;
             builder.color_by(main.job_colors().by);
             second.show(builder.scene(time.world(), false));
-        } else if world.resource::<RedrawState>().is_settled() {
+        } else if world.resource::<RedrawState>().is_settled {
             return;
         } else {
             builder.follow_traffic(time.world());

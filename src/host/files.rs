@@ -4,8 +4,8 @@
 use switchyard_inputs::input_file::{MOST_BYTES, MOST_IN_PAGE};
 use wasm_bindgen::prelude::*;
 
-use super::shell;
 use crate::driver::{offer_file, offer_stored};
+use crate::platform::browser::wasm::shell;
 
 /// Hands over a file that was dropped or picked. A large one is not copied into the app's memory.
 #[wasm_bindgen]

@@ -2,23 +2,19 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
+use switchyard_cluster3d::shapes::ReducedMotion;
 use switchyard_panels::{Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
 
 use super::exports::is_scripted;
 use crate::app::{BeforeSimulate, InputSource, PageVisible};
 use crate::driver::Simulation;
-use crate::features::export::Capture;
-use crate::input::reactions::PlayRequested;
-use crate::navigation::Page;
-use crate::output::scene::ReducedMotion;
-use crate::output::theme::Look;
+use crate::driver::capture::Capture;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContext, EguiPostUpdateSet};
-
-/// The host page and browser settings for this frame.
-#[derive(Resource, Default, PartialEq)]
-pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
+use crate::state::display::{CurrentSurroundings, Look};
+use crate::state::messages::PlayRequested;
+use crate::state::page::Page;
 
 pub(super) fn plugin(app: &mut App) {
     app.insert_resource(CurrentSurroundings::default())

@@ -5,33 +5,20 @@
 //! Two seconds after its last change, a paused page stops drawing. Unless it is embedded, it then runs only ten frames
 //! per second. A function that JavaScript calls must wake it with `request_frames`.
 
-use std::cell::Cell;
-
 use bevy::ecs::schedule::ScheduleLabel;
 use bevy::prelude::*;
 use bevy_window::WindowEvent;
 
 use crate::driver::Simulation;
-use crate::features::export::Capture;
-use crate::navigation::modes::LinkState;
-use crate::platform::redraw::RedrawState;
+use crate::driver::capture::Capture;
+use crate::platform::frames::take_requested_frame;
 use crate::platform::runtime::advance_clock;
-use crate::platform::web::embed::CurrentSurroundings;
+use crate::state::display::CurrentSurroundings;
+use crate::state::modes::LinkState;
+use crate::state::redraw::RedrawState;
 
 /// An idle page runs a frame this often.
 const POLL_SECS: f64 = 0.1;
-/// How many frames [`request_frames`] asks for.
-pub(crate) const REQUESTED_FRAMES: u32 = 30;
-
-thread_local! {
-    static FRAMES_DUE: Cell<u32> = const { Cell::new(REQUESTED_FRAMES) };
-}
-
-/// Keeps the next frames from being skipped, without redrawing anything. Call it when work arrives from JavaScript.
-pub(crate) fn request_frames() {
-    FRAMES_DUE.set(REQUESTED_FRAMES);
-}
-
 /// Runs in every animation frame, in place of [`Main`].
 #[derive(ScheduleLabel, Clone, Debug, PartialEq, Eq, Hash)]
 struct AnimationFrame;
@@ -43,7 +30,7 @@ pub(crate) fn plugin(app: &mut App) {
 
 fn run_or_skip(world: &mut World, mut last_run: Local<f64>) {
     let now = world.resource::<Time<Real>>().elapsed_secs_f64();
-    let is_requested = FRAMES_DUE.replace(FRAMES_DUE.get().saturating_sub(1)) > 0;
+    let is_requested = take_requested_frame();
     if is_requested || now - *last_run >= POLL_SECS || !is_idle(world) {
         *last_run = now;
         world.run_schedule(Main);
@@ -55,7 +42,7 @@ fn run_or_skip(world: &mut World, mut last_run: Local<f64>) {
 
 fn is_idle(world: &World) -> bool {
     let simulation = world.resource::<Simulation>();
-    world.resource::<RedrawState>().is_settled()
+    world.resource::<RedrawState>().is_settled
         && world.resource::<Messages<WindowEvent>>().is_empty()
         && simulation.playback.goal.is_none()
         && !simulation.imports.is_busy()

@@ -5,19 +5,12 @@ use std::cell::Cell;
 use bevy::prelude::*;
 use switchyard_panels::{Theme, UiColors};
 
-use crate::platform::idle::request_frames;
-use crate::platform::redraw::RedrawState;
+use crate::platform::frames::request_frames;
+use crate::state::display::HostSurface;
+use crate::state::redraw::RedrawState;
 
 thread_local! {
     static INBOX: Cell<Option<HostSurface>> = const { Cell::new(None) };
-}
-
-/// What the scene needs besides the colors of the panels.
-#[derive(Resource, Clone, Copy, PartialEq)]
-pub(crate) struct HostSurface {
-    /// Multiplies the color of every dark material.
-    pub(crate) tint: Vec3,
-    pub(crate) is_transparent: bool,
 }
 
 /// Internal: for `web/shell/host-colors.mjs`.

@@ -10,7 +10,7 @@ use switchyard_engine::run_source::JobSource;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::navigation::link;
+use crate::state::link;
 
 /// Seconds between report updates.
 const EVERY_SECS: f32 = 2.0;
@@ -36,7 +36,7 @@ pub fn switchyard_run() -> String {
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, renew.after(link::Updating).in_set(AppSystems::Publish));
+    app.add_systems(Update, renew.after(crate::navigation::link::Updating).in_set(AppSystems::Publish));
 }
 
 fn renew(

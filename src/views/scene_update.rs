@@ -3,7 +3,10 @@
 use bevy::prelude::*;
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::{FreeRect, Orbit, Projection};
 use switchyard_cluster3d::cues::{FAST, is_hectic};
+use switchyard_cluster3d::render::quality::SLOW_FRAME_SECS;
+use switchyard_cluster3d::shapes::{CurrentScene, Hovered, ReducedMotion, Selected};
 use switchyard_controls::intent::Coloring;
 use switchyard_model::SimTime;
 use switchyard_view::layout::chain::slide;
@@ -13,18 +16,15 @@ use switchyard_view::scene_builder::Subject;
 use switchyard_view::scenes::ScenePanel;
 use switchyard_view::staging::{Attention, Staging, examined};
 
-use super::Simulation;
-use crate::features::export::Capture;
+use crate::driver::Simulation;
+use crate::driver::capture::Capture;
 use crate::features::files::Files;
 use crate::features::hero::Hero;
 use crate::features::labs::Labs;
-use crate::navigation::Page;
-use crate::output::camera::{FreeRect, Orbit, Projection};
-use crate::output::render::SLOW_FRAME_SECS;
-use crate::output::scene::{CurrentScene, Hovered, ReducedMotion, Selected};
-use crate::output::split::Split;
+use crate::features::split::Split;
+use crate::state::display::Observed;
+use crate::state::page::Page;
 use crate::views::captions::Captions;
-use crate::views::situation::Observed;
 
 /// How fast the replicas close in on their places, per second. They seem to arrive after about 0.6 s.
 const GLIDE_RATE: f32 = 7.0;
@@ -72,7 +72,8 @@ pub(super) fn update_scene(
     mut shown: Local<Option<Source>>,
 ) {
     let is_twin_behind = simulation.is_twin_behind();
-    let Simulation { timeline: time, playback, scene_builder, run_id: run, .. } = &mut *simulation;
+    let run = &{ simulation.run_id };
+    let (time, playback, scene_builder) = simulation.for_scene();
     let (world, messages) = (time.world(), playback.shows_messages() && split.panes.is_none());
     // A caption about a leaf or a spine brings the network into view, just as selecting one does.
     let focus = &captions.shown().focus;

@@ -8,6 +8,7 @@ use bevy::prelude::*;
 use serde::Serialize;
 use switchyard_actions::policy::policy_wanted;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::shapes::Selected;
 use switchyard_controls::intent::{ImportIntent, Intent};
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimTime;
@@ -16,18 +17,17 @@ use switchyard_sim::Agent;
 use switchyard_view::import::{FileRow, ImportView};
 
 use crate::app::{AppSystems, InputSource};
-use crate::driver::{Notice, Simulation};
+use crate::driver::Simulation;
 use crate::features::labs::Labs;
-use crate::input::intents::IntentMessage;
-use crate::output::scene::Selected;
-use crate::platform::idle::{REQUESTED_FRAMES, request_frames};
+use crate::platform::frames::{REQUESTED_FRAMES, request_frames};
+use crate::state::extras::{StateExtras, WATCHED};
+use crate::state::messages::{IntentMessage, Notice};
 
 thread_local! {
     static INTENTS: RefCell<Vec<Intent>> = const { RefCell::new(Vec::new()) };
     static STOP_AT: Cell<Option<f64>> = const { Cell::new(None) };
     static SEEK: Cell<Option<f64>> = const { Cell::new(None) };
     static STATE: RefCell<String> = const { RefCell::new(String::new()) };
-    static WATCHED: Cell<u32> = const { Cell::new(0) };
     static IS_SCRIPTED: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -37,19 +37,6 @@ const FRAMES_WATCHED: u32 = REQUESTED_FRAMES;
 /// Whether a script has ever sent an intent, read the state or asked for a time.
 pub(crate) fn is_scripted() -> bool {
     IS_SCRIPTED.get()
-}
-
-/// Keys that other plugins add to the state.
-#[derive(Resource, Default)]
-pub(crate) struct StateExtras(serde_json::Map<String, serde_json::Value>);
-
-impl StateExtras {
-    /// Sets a key. Call this every frame. `value` is evaluated only while a script is polling the state.
-    pub(crate) fn set(&mut self, key: &str, value: impl FnOnce() -> serde_json::Value) {
-        if WATCHED.get() > 0 {
-            self.0.insert(key.to_owned(), value());
-        }
-    }
 }
 
 /// Sends an intent as JSON, such as `"kill_leader"` or `{"set_speed":60}`. Returns an error message if it is invalid.

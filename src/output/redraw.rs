@@ -3,17 +3,17 @@
 use bevy::prelude::*;
 use bevy_window::WindowEvent;
 use egui::Event;
+use switchyard_cluster3d::camera::Projection;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_view::layout::control::formation;
 
 use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation};
-use crate::features::export::Capture;
-use crate::input::reactions::Interacted;
-use crate::output::camera::{InputCapture, Projection};
-use crate::output::scene::CurrentScene;
+use crate::driver::Simulation;
+use crate::driver::capture::Capture;
 use crate::platform::gui::{EguiInput, EguiPostUpdateSet};
-use crate::platform::web::embed::CurrentSurroundings;
-use crate::views::situation::Observed;
+use crate::state::display::{CurrentSurroundings, InputCapture, Observed};
+use crate::state::messages::{Interacted, Notice};
+use crate::state::redraw::RedrawState;
 
 /// Drawing continues for this many seconds after the last change, so that every animation can finish.
 const SETTLES: f64 = 2.0;
@@ -26,61 +26,12 @@ const PANELS_EVERY: f64 = 0.1;
 /// While an animation keeps calling [`RedrawState::wake`], the panels are laid out once in this many frames.
 const WOKEN_PANELS_EVERY: u32 = 3;
 
-/// What this frame draws.
-#[derive(Resource, Default)]
-pub(crate) struct RedrawState {
-    /// Whether to redraw the scene and the panels.
-    picture: bool,
-    /// Whether the panels are laid out again.
-    panels: bool,
-    /// Frames since the last layout.
-    stale: u32,
-    /// The time of the last layout, in seconds since the start of the page.
-    laid_out: f64,
-    is_woken: bool,
-    is_settled: bool,
-    /// When something last changed, in seconds since the start of the page.
-    changed: f64,
-    /// The time of the last input.
-    touched: f64,
-    /// When the camera or the replicas last moved.
-    moved: f64,
-    is_moving: bool,
-}
-
-impl RedrawState {
-    /// Whether time is passing or the camera is moving.
-    pub(crate) const fn is_moving(&self) -> bool {
-        self.is_moving
-    }
-
-    /// Whether nothing had changed for a while as of the last frame, so that every animation has ended.
-    pub(crate) const fn is_settled(&self) -> bool {
-        self.is_settled
-    }
-
-    /// There was input that neither the window nor egui has seen.
-    pub(crate) fn touch(&mut self, time: &Time<Real>) {
-        self.touched = time.elapsed_secs_f64();
-    }
-
-    /// Something on the page has changed in this frame.
-    pub(crate) fn wake(&mut self) {
-        self.is_woken = true;
-    }
-}
-
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(RedrawState { picture: true, panels: true, ..default() });
     app.add_systems(Update, decide_redraw.after(AppSystems::Draw));
     let sets =
         (EguiPostUpdateSet::EndPass, EguiPostUpdateSet::ProcessOutput, EguiPostUpdateSet::PostProcessOutput);
     app.configure_sets(PostUpdate, sets.run_if(|redraw: Res<RedrawState>| redraw.panels));
-}
-
-/// Whether there is anything new to draw.
-pub(crate) fn is_awake(redraw: Res<RedrawState>) -> bool {
-    redraw.picture
 }
 
 fn decide_redraw(
@@ -111,7 +62,8 @@ fn decide_redraw(
     redraw.is_moving = playing || has_moved;
     // A text field has a cursor that blinks.
     let moves = projection.is_changed() || captured.keyboard;
-    let is_woken = std::mem::take(&mut redraw.is_woken);
+    let is_rearranged = std::mem::take(&mut redraw.is_rearranged);
+    let is_woken = std::mem::take(&mut redraw.is_woken) || is_rearranged;
     if is_woken || observed.is_changed() || playing || moves || scene.is_changed() || redraw.touched >= now {
         redraw.changed = now;
     }
@@ -122,6 +74,7 @@ fn decide_redraw(
         && !around.0.is_hero
         && (!playing
             || has_moved
+            || is_rearranged
             || observed.is_changed()
             || now - redraw.touched < FOLLOWS
             || is_woken && redraw.stale >= WOKEN_PANELS_EVERY

@@ -6,7 +6,7 @@ use switchyard_controls::intent::FullPage;
 use switchyard_controls::location::{Location, Presentation};
 use switchyard_link::{Link, Moment};
 
-use super::current;
+use super::shown;
 use crate::platform::browser::{Browser, Command, Timeout};
 
 const SETTLED_MS: u32 = 400;
@@ -54,17 +54,17 @@ thread_local! {
 }
 
 /// Leaves the URL alone until the next change, because another link is opening.
-pub(super) fn leave() {
+pub(crate) fn leave() {
     ADDRESS.take();
 }
 
 /// Marks the URL as out of date.
-pub(super) fn mark_stale() {
+pub(crate) fn mark_stale() {
     ADDRESS.set(Address { seen: Some(Link::default()), follows: true, ..Address::default() });
 }
 
 /// Restores the current run's URL after a link didn't open.
-pub(super) fn restore(browser: &Browser) {
+pub(crate) fn restore(browser: &Browser) {
     mark_stale();
     write(browser);
 }
@@ -94,7 +94,7 @@ pub(crate) fn move_to(
     }
 }
 
-pub(super) fn push(browser: &Browser) {
+pub(crate) fn push(browser: &Browser) {
     publish(browser, Command::PushAddress(&fragment()));
 }
 
@@ -108,11 +108,11 @@ fn publish(browser: &Browser, command: Command<'_>) {
 }
 
 fn fragment() -> String {
-    OVERLAY.with_borrow(|overlay| overlay.address(current::for_address()))
+    OVERLAY.with_borrow(|overlay| overlay.address(shown::for_address()))
 }
 
 /// Tracks this frame's link. `touched` is whether the user caused the change.
-pub(super) fn follow(browser: &Browser, link: &Link, playing: bool, touched: bool) {
+pub(crate) fn follow(browser: &Browser, link: &Link, playing: bool, touched: bool) {
     if !OVERLAY.with_borrow(Overlay::follows_run) {
         return;
     }

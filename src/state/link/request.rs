@@ -8,13 +8,13 @@ use switchyard_view::host::Refusal;
 use super::{RunLink, address};
 
 pub(crate) struct Request {
-    pub(super) link: Box<Link>,
+    pub(crate) link: Box<Link>,
     /// Whether it only moves between the locations of the run that is shown.
-    pub(super) keeps_run: bool,
+    pub(crate) keeps_run: bool,
     /// See [`RunLink::has_dropped_demand`].
-    pub(super) has_dropped_demand: bool,
+    pub(crate) has_dropped_demand: bool,
     /// Whether the link may contain a file that the visitor dropped.
-    pub(super) is_private: bool,
+    pub(crate) is_private: bool,
     /// An earlier location, which replaces the link's own, and its camera if the visitor had moved that by hand.
     pub(crate) returns_to: Option<(Location, Option<Camera>)>,
     pub(crate) arrival: Arrival,
@@ -32,7 +32,7 @@ pub(crate) struct Arrival {
     pub(crate) visit: Option<usize>,
 }
 
-pub(super) fn refusal(error: LinkError) -> Refusal {
+pub(crate) fn refusal(error: LinkError) -> Refusal {
     let message = error.to_string();
     let action = if let LinkError::Action { at, reason, .. } = error { Some((at, reason)) } else { None };
     Refusal { code: "link", message, action }

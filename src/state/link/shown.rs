@@ -1,0 +1,143 @@
+//! The link to what is shown. It is only turned into text on demand.
+
+use bevy::prelude::*;
+use std::cell::{Cell, RefCell};
+use switchyard_controls::intent::Tab;
+use switchyard_controls::location::Workspace;
+use switchyard_engine::import::Import;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::what_if::Question;
+use switchyard_lessons::lab::Session;
+use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
+use switchyard_model::Price;
+
+use crate::platform::browser::{Browser, Command};
+
+const FILES_GONE: &str =
+    "The files for this run have since been replaced. Drop them on the page again to get a link.";
+
+/// The link to a run that is or was on the page.
+#[derive(Clone)]
+pub(crate) struct RunLink {
+    pub(crate) link: Link,
+    pub(crate) run_id: u64,
+    /// Whether the link contains a demand curve from the visitor's file.
+    pub(crate) has_dropped_demand: bool,
+    /// Whether it contains that or any other file of the visitor's, rather than a checksum.
+    pub(crate) contains_own_file: bool,
+    /// See [`is_private`].
+    pub(crate) is_private: bool,
+}
+
+thread_local! {
+    /// The link to the open form, which takes the run's place in the address.
+    static FORM: RefCell<Option<Link>> = const { RefCell::new(None) };
+    static SHOWN: RefCell<Option<RunLink>> = const { RefCell::new(None) };
+    static WRITER: RefCell<Writer> = RefCell::default();
+    /// The cached serialization of `SHOWN`.
+    static TEXT: RefCell<Option<Result<String, String>>> = const { RefCell::new(None) };
+    static PRIVATE: Cell<bool> = const { Cell::new(false) };
+}
+
+fn written() -> Result<String, String> {
+    TEXT.with_borrow_mut(|text| text.get_or_insert_with(write).clone())
+}
+
+fn write() -> Result<String, String> {
+    write_link(&shown().ok_or(FILES_GONE)?.link)
+}
+
+/// The link with the script editor's text, which the address leaves out.
+pub(crate) fn for_sharing(browser: &Browser) -> Result<String, String> {
+    write_link(&Link { draft: browser.script_draft(), ..shown().ok_or(FILES_GONE)?.link })
+}
+
+fn write_link(link: &Link) -> Result<String, String> {
+    WRITER.with_borrow_mut(|writer| writer.write(link)).map_err(|error| error.to_string())
+}
+
+/// The link as of the last frame.
+pub(crate) fn shown() -> Option<RunLink> {
+    SHOWN.with_borrow(Clone::clone)
+}
+
+/// The current link's fragment, or an empty string if the run can't be encoded in a link.
+pub(crate) fn fragment() -> String {
+    written().unwrap_or_default()
+}
+
+/// Whether the run comes from a file that the user dropped, as opposed to one in a link.
+pub(crate) fn is_private() -> bool {
+    PRIVATE.get()
+}
+
+/// Like [`is_private`], except that the site's samples don't count.
+pub(crate) fn has_own_files() -> bool {
+    is_private() && !SHOWN.with_borrow(|shown| shown.as_ref().is_some_and(|run| run.link.origin.is_sample()))
+}
+
+/// The fragment for the address bar. Browsers store and sync URLs, so only Share puts a user's file in a link.
+pub(crate) fn for_address() -> String {
+    let link = shown()
+        .filter(|run| !run.contains_own_file)
+        .map(|run| FORM.with_borrow(Clone::clone).unwrap_or(run.link));
+    link.and_then(|link| write_link(&link).ok()).unwrap_or_default()
+}
+
+/// The link to a cluster that hasn't been started, with its form open.
+pub(crate) fn plan_link(source: &RunSource, import: &Import, what_if: Option<Question>) -> Option<Link> {
+    Some(Link { origin: Origin::of_plan(source, Files::of(import, None))?, what_if, ..default() })
+}
+
+/// Opens the Share dialog with such a link.
+pub(crate) fn share_plan(browser: &Browser, link: &Link, report: &str) {
+    let has_files = link.origin.base.needs_files() && !link.origin.is_sample();
+    let about = if has_files || !link.hardware_files().is_empty() {
+        link.origin.about()
+    } else {
+        "The link opens this form with your settings and your question."
+    };
+    share(browser, link, about, report);
+}
+
+/// Opens the Share dialog with a link to a lab's current round.
+pub(crate) fn share_round(browser: &Browser, lab: &Base, session: &Session) {
+    let origin = Origin { base: lab.clone(), seed: session.round_seed(), ..default() };
+    let report = report(Some(&origin), session.world());
+    let link = Link { origin, questions: true, step: Some(session.step_id().to_owned()), ..default() };
+    share(
+        browser,
+        &link,
+        "The link opens this round with the same jobs, but without your schedule.",
+        &report,
+    );
+}
+
+fn share(browser: &Browser, link: &Link, about: &str, report: &str) {
+    let options = "{}";
+    match Writer::default().write(link) {
+        Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report, options }),
+        Err(why) => browser.run(Command::Share { fragment: "", about: &why.to_string(), report, options }),
+    }
+}
+
+pub(crate) fn set(run: Option<RunLink>) {
+    if SHOWN.with_borrow(|shown| shown.as_ref().map(|run| &run.link) != run.as_ref().map(|run| &run.link)) {
+        TEXT.take();
+    }
+    SHOWN.set(run);
+}
+
+/// Sets the link to the open form, if there is one.
+pub(crate) fn set_form(form: Option<Link>) {
+    FORM.set(form);
+}
+
+/// The question in the open form.
+pub(crate) fn form_question() -> Option<Question> {
+    FORM.with_borrow(|form| form.as_ref()?.what_if.clone())
+}
+
+pub(crate) fn set_private(is_private: bool) {
+    PRIVATE.set(is_private);
+}
