@@ -24,7 +24,7 @@ pub(super) fn measure(
     mut cost: ResMut<CheckCost>,
 ) {
     let now = time.elapsed_secs();
-    if now < *next || !simulation.playback.playing {
+    if now < *next || !simulation.playback.is_playing() {
         return;
     }
     *next = now + EVERY_SECS;

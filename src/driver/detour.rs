@@ -16,7 +16,7 @@ impl Simulation {
         let time = std::mem::replace(&mut self.timeline, Timeline::new(world));
         self.parked.get_or_insert((time, std::mem::take(&mut self.playback)));
         self.playback.set_speed(speed);
-        self.playback.end = Some(end);
+        self.playback.set_end(Some(end));
         self.scene_builder.forget_traffic();
     }
 

@@ -18,7 +18,6 @@ mod run;
 mod scenes;
 mod start_over;
 mod swap;
-mod transport;
 mod twin;
 
 use bevy::prelude::*;
@@ -29,7 +28,7 @@ pub(crate) use imports::{Purpose, offer_file, offer_stored, save_scenario};
 pub(crate) use last_restart::LastRestart;
 pub(crate) use memory::MemoryWatch;
 pub(crate) use new_run::start_requested_run;
-pub(crate) use playback::Playback;
+pub(crate) use playback::{FIRST_SPEED, Playback, SpeedRequest, control_playback};
 pub(crate) use reading::Reading;
 pub(crate) use run::change_run;
 use switchyard_actions::baseline::{Swap, undo};
@@ -42,12 +41,10 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_sim::World as SimWorld;
-use switchyard_view::captions::Lifetime;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
-pub(crate) use transport::control_playback;
 
-use crate::app::{InputSource, Simulating};
+use crate::app::{AppSystems, InputSource, Simulating};
 use crate::platform::browser::{Browser, Command};
 use crate::state::messages::Notice;
 use crate::state::modes::LinkState;
@@ -159,7 +156,7 @@ impl Simulation {
 
     /// Whether a run with changed settings is still on its way to the visitor's moment.
     pub(crate) fn is_catching_up(&self) -> bool {
-        self.catches_up_to.is_some() && self.catches_up_to == self.playback.goal
+        self.catches_up_to.is_some() && self.catches_up_to == self.playback.goal()
     }
 
     /// Takes back the visitor's last action. Returns whether there was one.
@@ -189,10 +186,6 @@ impl Simulation {
     /// Slows time down until a leader is elected. Returns whether there is an election to wait for.
     pub(crate) fn slow_down(&mut self) -> bool {
         self.playback.slow_down(self.timeline.world())
-    }
-
-    pub(crate) fn make_time_to_read(&mut self, lifetime: Option<Lifetime>, secs: f64) {
-        self.playback.make_time_to_read((self.timeline.world(), &self.source.scenario), lifetime, secs);
     }
 
     /// Like `slow_down`, but for a lab, which also shows the pre-votes.
@@ -236,7 +229,11 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, imports::take_files.in_set(InputSource::Files));
     app.add_systems(First, discarded::free_some);
     app.insert_resource(CheckCost::default()).insert_resource(LastRestart::default());
-    app.add_plugins(frame::plugin);
+    app.add_plugins(frame::plugin).add_message::<SpeedRequest>();
+    app.add_systems(
+        Update,
+        playback::apply_speed_requests.after(AppSystems::Narrate).before(AppSystems::Draw),
+    );
     app.add_systems(
         Update,
         (

@@ -32,7 +32,8 @@ use crate::state::page::Page;
 pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
     let mut first = Simulation::new(RunSource::first())?.in_scene(Scene::HOME.open());
     if has_link {
-        (first.is_placeholder, first.playback.playing) = (true, false);
+        first.is_placeholder = true;
+        first.playback.pause();
     } else {
         first.become_first_screen();
         first.is_untouched = true;
@@ -62,14 +63,14 @@ impl Simulation {
         let mut next = Simulation::of(source, Timeline::new(world));
         match start {
             Start::Files { skips_ahead, .. } => {
-                next.playback.playing = !next.source.is_snapshot();
-                let opening = (skips_ahead && next.playback.playing).then(|| next.moments().opening);
+                next.playback.set_playing(!next.source.is_snapshot());
+                let opening = (skips_ahead && next.playback.is_playing()).then(|| next.moments().opening);
                 next.late_start = opening.filter(|at| *at > SimTime::ZERO);
                 next.opens_with = Some(Navigate::FilesStarted { is_by_visitor: skips_ahead });
             }
             Start::Scenario => {
                 next.is_scenario_file = true;
-                next.playback.end = scenario_file::end(&next.source.scenario, next.world());
+                next.playback.set_end(scenario_file::end(&next.source.scenario, next.world()));
             }
             Start::At { at, paused } => return next.opening_at(at, paused),
         }
@@ -96,7 +97,8 @@ impl Simulation {
 
     pub(crate) fn become_first_screen(&mut self) {
         self.timeline.run_until(FIRST_MOMENT, u64::MAX, 0.0);
-        (self.opened_at, self.is_placeholder, self.playback.playing) = (FIRST_MOMENT, false, true);
+        (self.opened_at, self.is_placeholder) = (FIRST_MOMENT, false);
+        self.playback.set_playing(true);
     }
 
     fn opening_at(mut self, at: SimTime, paused: bool) -> Self {
@@ -117,9 +119,10 @@ impl Simulation {
         next.opened_at = question.filter(|at| *at <= next.world().now()).unwrap_or(next.opened_at);
         if opening.link.origin.is_scenario() && opening.session.is_none() && !next.is_derived() {
             next.is_scenario_file = true;
-            next.playback.end = scenario_file::end(&next.source.scenario, next.world());
+            next.playback.set_end(scenario_file::end(&next.source.scenario, next.world()));
         }
-        (next.playback.playing, next.playback.stop_at) = (playing, stop_at);
+        next.playback.set_playing(playing);
+        next.playback.set_stop(stop_at);
         self.replace(next);
         self.playback.set_speed(speed);
         self.playback.resume_slow_motion(self.timeline.world());
@@ -153,7 +156,7 @@ fn start(
         notices.push(Notice(format!("Skipping ahead to {time}, when the cluster is busy.")));
         let mut source = simulation.source.clone();
         source.from = Some(at);
-        StartRun { source, at, paused: !simulation.playback.playing }
+        StartRun { source, at, paused: !simulation.playback.is_playing() }
     });
     let is_late = late.is_some();
     let Some(StartRun { mut source, at, paused }) = request.or(late) else { return };
@@ -192,9 +195,9 @@ pub(super) fn with_setting(current: &Simulation, key: &str, value: &str) -> Resu
 
 pub(super) fn restart(current: &Simulation) -> Result<Simulation, IntentError> {
     let playback = &current.playback;
-    let has_ended = playback.ended || playback.end == Some(current.world().now());
+    let has_ended = playback.has_ended() || playback.end() == Some(current.world().now());
     // A paused run that has just restarted plays until it is back at its opening time.
-    let paused = !playback.playing && !has_ended || playback.stop_at == Some(current.opened_at);
+    let paused = !playback.is_playing() && !has_ended || playback.stop_at() == Some(current.opened_at);
     let source = source_again(current, current.source.scenario.seed);
     let next = if current.is_scenario_file {
         scenario_file(current.source.clone())?
@@ -212,7 +215,7 @@ impl Simulation {
     pub(super) fn replace(&mut self, mut next: Simulation) {
         self.end_detour();
         next.run_id = self.run_id + 1;
-        next.playback.set_speed(self.playback.speed);
+        next.playback.set_speed(self.playback.speed());
         next.imports = std::mem::take(&mut self.imports);
         next.imports.interrupt();
         next.imports.import.run_began();
@@ -254,10 +257,10 @@ pub(super) fn catching_up(
     actions.retain(|action| repeats(&action.command));
     next.timeline.repeat(actions);
     (next.opened_at, next.is_scenario_file) = (current.opened_at, current.is_scenario_file);
-    next.playback.end = playback.end;
-    next.playback.playing = playback.playing && playback.stop_at.is_none();
-    next.go_to(playback.goal.or(playback.seek).unwrap_or(world.now()));
-    next.catches_up_to = next.playback.goal;
+    next.playback.set_end(playback.end());
+    next.playback.set_playing(playback.is_playing() && playback.stop_at().is_none());
+    next.go_to(playback.destination().unwrap_or(world.now()));
+    next.catches_up_to = next.playback.goal();
     next.in_scene_of(current)
 }
 

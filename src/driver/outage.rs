@@ -13,7 +13,7 @@ const STORY_SECS: f64 = 15.0;
 impl Simulation {
     /// Starts a branch at the outage, and heads back to the moment that is shown.
     pub(super) fn replay_outage(&mut self) -> Result<(), IntentError> {
-        let now = self.playback.goal.unwrap_or(self.world().now());
+        let now = self.playback.goal().unwrap_or(self.world().now());
         let (kept, mut later) = with_other_rule(self.world()).ok_or(IntentError::NoOutage)?;
         // The scenario's own interventions happen again by themselves.
         let at = later[0].at;
@@ -23,7 +23,7 @@ impl Simulation {
         self.timeline.repeat(later);
         self.timeline.run_until(at, u64::MAX, 0.0);
         self.go_to(now);
-        self.catches_up_to = self.playback.goal;
+        self.catches_up_to = self.playback.goal();
         self.pace_failure();
         Ok(())
     }
@@ -40,6 +40,6 @@ impl Simulation {
             Failure::Storage | Failure::StateDirectory => return,
         };
         let speed = (length.as_secs_f64() / STORY_SECS).ceil();
-        self.playback.paced_wait = failure.since(world).map(|since| (since..since + length, speed));
+        self.playback.pace_wait(failure.since(world).map(|since| (since..since + length, speed)));
     }
 }

@@ -123,9 +123,9 @@ impl Simulation {
             return Some(format!("That takes effect when the simulation is back at {}.", clock(at)));
         }
         if let Some(at) = wait_until {
-            self.timeline.run_until(at, u64::MAX, self.playback.pace);
+            self.timeline.run_until(at, u64::MAX, self.playback.pace());
         }
-        self.playback.paced_wait = None;
+        self.playback.pace_wait(None);
         let mut refusal = None;
         for command in commands {
             let name = branch_name(self.world(), &command);

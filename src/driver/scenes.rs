@@ -102,11 +102,11 @@ impl Driver for PageDriver<'_> {
     }
 
     fn now(&self) -> SimTime {
-        self.simulation.playback.goal.unwrap_or(self.world().now())
+        self.simulation.playback.goal().unwrap_or(self.world().now())
     }
 
     fn pause(&mut self) {
-        self.simulation.playback.playing = false;
+        self.simulation.playback.pause();
     }
 
     fn go_to(&mut self, at: SimTime) {
@@ -115,7 +115,7 @@ impl Driver for PageDriver<'_> {
 
     fn start(&mut self, source: RunSource, at: SimTime) -> Result<(), IntentError> {
         let mut next = Simulation::new(source)?;
-        next.playback.playing = false;
+        next.playback.pause();
         next.go_to(at);
         self.replace(next);
         Ok(())
@@ -138,7 +138,8 @@ impl Driver for PageDriver<'_> {
             )
         };
         let mut next = new_run::catching_up(self.simulation, Simulation::of_worlds(source, worlds), repeats);
-        (next.is_scenario_file, next.playback.end) = (false, None);
+        next.is_scenario_file = false;
+        next.playback.set_end(None);
         self.replace(next);
     }
 }
@@ -156,16 +157,16 @@ pub(super) fn play_steps(
     let Simulation { scene, playback, .. } = &mut *simulation;
     let Some(steps) = scene.as_mut().and_then(|scene| scene.session.as_mut()?.steps_mut()) else { return };
     // A host page seeks in seconds, which stand for steps here.
-    if let Some(goal) = playback.goal.take() {
+    if let Some(goal) = playback.cancel_goal() {
         steps.seek_to(goal.as_secs_f64() as usize);
     }
-    (playback.pace, playback.reached) = (playback.speed, playback.speed);
-    *wait = if playback.playing { *wait - time.delta_secs_f64() * playback.speed } else { 0.0 };
+    playback.keep_up();
+    *wait = if playback.is_playing() { *wait - time.delta_secs_f64() * playback.speed() } else { 0.0 };
     if *wait < 0.0 {
         match steps.play_next() {
             Ok(Some(secs)) => *wait = secs,
             stopped => {
-                playback.playing = false;
+                playback.pause();
                 notices.write_batch(stopped.err().map(Notice));
             }
         }

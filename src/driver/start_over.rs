@@ -22,7 +22,7 @@ pub(super) fn start_over(
     if is_touched && simulation.is_untouched {
         simulation.is_untouched = false;
     }
-    if !simulation.is_untouched || !simulation.playback.ended {
+    if !simulation.is_untouched || !simulation.playback.has_ended() {
         return;
     }
     // A script or a host page may be waiting for the end, and a hero has its own rule.

@@ -29,7 +29,7 @@ impl Simulation {
             .swap
             .as_ref()
             .map(|swap| swap.at)
-            .filter(|at| self.playback.playing && self.playback.seek == Some(*at));
+            .filter(|at| self.playback.is_playing() && self.playback.hurries_to() == Some(*at));
         catching_up.unwrap_or(self.world().now())
     }
 
@@ -37,7 +37,7 @@ impl Simulation {
         let at = self.compared_at();
         let swap = Swap::toggle(self.swap.as_ref(), &mut self.timeline, &self.source.scenario, at);
         self.swap = Some(swap.ok_or(IntentError::NoAct)?);
-        self.playback.hurry_to(at, !self.playback.playing);
+        self.playback.hurry_to(at, !self.playback.is_playing());
         Ok(())
     }
 }

@@ -47,7 +47,7 @@ pub(super) fn keep_level(
     let (began, budget) =
         (Instant::now(), if capture.is_some() { f64::MAX } else { cost.budget(true) / 2.0 });
     while !twin.is_level_with(time) && began.elapsed().as_secs_f64() < budget {
-        twin.approach(time, &source.scenario, playback.pace);
+        twin.approach(time, &source.scenario, playback.pace());
     }
     cost.simulated(began.elapsed().as_secs_f64());
     if !twin.is_level_with(time) {

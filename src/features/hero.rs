@@ -78,7 +78,7 @@ fn keep_going(
         // A hero is never rewound, so it keeps as little of its past as it can.
         intents.write(IntentMessage(Intent::BoundHistory { mb: 0 }));
     }
-    if !in_sight.0 || !(simulation.playback.playing || simulation.playback.ended) {
+    if !in_sight.0 || !(simulation.playback.is_playing() || simulation.playback.has_ended()) {
         return;
     }
     for thing in hero.play(world, time.delta_secs()) {

@@ -79,15 +79,16 @@ impl Presenter {
     }
 
     fn begin(&mut self, slides: Slides, simulation: &mut Simulation, undoes: bool) {
-        simulation.playback.playing = false;
-        simulation.playback.set_speed(simulation.playback.speed);
+        simulation.playback.pause();
+        let speed = simulation.playback.speed();
+        simulation.playback.set_speed(speed);
         if slides.current().at != simulation.world().now() {
             simulation.go_to(slides.current().at);
         }
         self.talk = Some(Talk {
             slides,
             run: simulation.run_id,
-            speed: simulation.playback.speed,
+            speed,
             undoes,
             demonstration: self.starting,
             linked_slide: 0,
@@ -97,7 +98,7 @@ impl Presenter {
     /// Leaves the slides, and the run where it is.
     fn end(&mut self, simulation: &mut Simulation) -> Option<Talk> {
         let talk = self.talk.take()?;
-        simulation.playback.stop_at = None;
+        simulation.playback.set_stop(None);
         simulation.playback.set_speed(talk.speed);
         Some(talk)
     }
@@ -110,7 +111,8 @@ impl Presenter {
             simulation.baseline_request().0.acts.last().is_some_and(|action| action.at >= began)
         };
         while talk.undoes && has_action(simulation) && simulation.undo() {}
-        (simulation.playback.playing, simulation.playback.goal) = (true, None);
+        simulation.playback.set_playing(true);
+        simulation.playback.cancel_goal();
     }
 
     fn turn(&mut self, by: isize, simulation: &mut Simulation) -> Result<(), Notice> {
@@ -126,11 +128,11 @@ impl Presenter {
         let (at, now) = (talk.slides.current().at, simulation.world().now());
         let playback = &mut simulation.playback;
         // A second press during a transition skips it.
-        if at > now && !playback.playing && playback.goal.is_none() {
+        if at > now && !playback.is_playing() && playback.goal().is_none() {
             playback.set_speed(pace::clamp(at.since(now).as_secs_f64() / TRANSITION_SECS));
-            (playback.playing, playback.stop_at) = (true, Some(at));
-        } else if at != now || playback.playing || playback.goal.is_some() {
-            (playback.playing, playback.stop_at) = (false, None);
+            playback.play_until(at);
+        } else if at != now || playback.is_playing() || playback.goal().is_some() {
+            playback.halt();
             simulation.go_to(at);
         }
         Ok(())
@@ -198,7 +200,7 @@ fn approach_slide(
     mut simulation: ResMut<Simulation>,
     browser: Res<Browser>,
 ) {
-    if presenter.has_request() || simulation.playback.goal.is_some() {
+    if presenter.has_request() || simulation.playback.goal().is_some() {
         return;
     }
     let wanted = presenter.wanted_slide.take();
@@ -272,8 +274,11 @@ fn start_or_end_slides(
         actions.len() > presenter.actions_before && actions.last().is_some_and(|last| last.at == world.now());
     let has_left = presenter.talk.as_ref().is_some_and(|talk| {
         let at = Some(talk.slides.current().at);
-        let is_there =
-            if playback.playing { playback.stop_at == at } else { playback.goal.or(Some(world.now())) == at };
+        let is_there = if playback.is_playing() {
+            playback.stop_at() == at
+        } else {
+            playback.goal().or(Some(world.now())) == at
+        };
         !is_there || talk.run != simulation.run_id || actions.len() < presenter.actions_before
     });
     if has_acted || has_left {

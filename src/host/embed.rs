@@ -50,14 +50,14 @@ fn apply_surroundings(
 /// With reduced motion, a visit without a link starts paused.
 fn pause_bare_visit(around: Res<CurrentSurroundings>, mut simulation: ResMut<Simulation>) {
     if around.0.reduced_motion && !around.0.framed && !around.0.is_hero && !simulation.is_placeholder {
-        (simulation.playback.playing, simulation.playback.awaits_play) = (false, true);
+        simulation.playback.await_play(true);
     }
 }
 
 /// A script expects the page to be playing, so this happens before its first intent is carried out.
 fn end_initial_pause(mut simulation: ResMut<Simulation>) {
-    if simulation.playback.awaits_play && (simulation.playback.playing || is_scripted()) {
-        (simulation.playback.playing, simulation.playback.awaits_play) = (true, false);
+    if simulation.playback.awaits_play() && (simulation.playback.is_playing() || is_scripted()) {
+        simulation.playback.await_play(false);
     }
 }
 
@@ -71,9 +71,9 @@ fn hold_autoplay(
     let holds = around.0.framed && around.0.reduced_motion;
     *was_asked = (requests.read().count() > 0 || *was_asked) && holds;
     let (playback, now) = (&simulation.playback, simulation.world().now());
-    let hurries = playback.seek.is_some_and(|at| at > now || playback.stop_at == Some(at));
+    let hurries = playback.hurries_to().is_some_and(|at| at > now || playback.stop_at() == Some(at));
     if holds && !*was_asked && !hurries {
-        simulation.playback.playing = false;
+        simulation.playback.pause();
     }
 }
 

@@ -132,7 +132,8 @@ fn take_intents(
         simulation.rewind_to_start();
     }
     let playback = &mut simulation.playback;
-    (playback.stop_at, playback.seek) = (stop_at.unwrap_or(playback.stop_at), seek.unwrap_or(playback.seek));
+    stop_at.into_iter().for_each(|at| playback.set_stop(at));
+    seek.into_iter().for_each(|at| playback.hurry_only_to(at));
 }
 
 #[derive(Serialize)]
@@ -227,10 +228,10 @@ fn publish(
         scenario: &simulation.source.scenario.name,
         seed: world.seed(),
         now_micros: world.now().as_micros(),
-        playing: simulation.playback.playing,
-        speed: simulation.playback.speed,
-        reached: simulation.playback.reached,
-        digest: (!simulation.playback.playing).then(|| world.digest().to_string()),
+        playing: simulation.playback.is_playing(),
+        speed: simulation.playback.speed(),
+        reached: simulation.playback.reached(),
+        digest: (!simulation.playback.is_playing()).then(|| world.digest().to_string()),
         leader: leader.map(|(replica, _)| replica.id().letter()),
         term: leader.map(|(_, term)| term),
         replicas: world.replicas().iter().map(replica_state).collect(),

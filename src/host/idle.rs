@@ -44,7 +44,7 @@ fn is_idle(world: &World) -> bool {
     let simulation = world.resource::<Simulation>();
     world.resource::<RedrawState>().is_settled
         && world.resource::<Messages<WindowEvent>>().is_empty()
-        && simulation.playback.goal.is_none()
+        && simulation.playback.goal().is_none()
         && !simulation.imports.is_busy()
         && *world.resource::<State<LinkState>>() == LinkState::Idle
         && !world.contains_resource::<Capture>()

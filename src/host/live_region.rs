@@ -53,7 +53,7 @@ fn tell(
         }
     }
     let before = std::mem::replace(seen, Seen::of(world));
-    if !std::mem::replace(jumping, simulation.playback.seek.is_some()) && !to_goal.0 {
+    if !std::mem::replace(jumping, simulation.playback.hurries_to().is_some()) && !to_goal.0 {
         // Skip captions during a lab, whose steps already describe each action.
         let planned = &simulation.source.scenario.interventions;
         let news = before.news(world, planned, page.options.captions() && !page.is_in_lesson()).into_iter();
@@ -89,14 +89,14 @@ fn answer(confirmation: Confirmation, simulation: &Simulation, page: &Page) -> O
     let (world, playback) = (simulation.world(), &simulation.playback);
     let switch = |name, on| format!("{name} {}.", if on { "on" } else { "off" });
     Some(match confirmation {
-        Confirmation::PlayPause if playback.playing => "Playing.".to_owned(),
+        Confirmation::PlayPause if playback.is_playing() => "Playing.".to_owned(),
         Confirmation::PlayPause | Confirmation::Restart | Confirmation::Undo
             if let Some(steps) = simulation.steps() =>
         {
             format!("Paused at step {}.", steps.position())
         }
         Confirmation::PlayPause => format!("Paused at {}.", clock(world.now())),
-        Confirmation::Speed => format!("Speed {}.", pace::words(playback.speed)),
+        Confirmation::Speed => format!("Speed {}.", pace::words(playback.speed())),
         Confirmation::Restart => "Restarted with the same jobs.".to_owned(),
         Confirmation::Undo => format!("Undone. Back at {}.", clock(world.now())),
         Confirmation::Captions => switch("Captions", page.options.captions()),

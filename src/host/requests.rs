@@ -63,7 +63,7 @@ fn take(
     let Some(line) = browser.take_host_request() else { return };
     // This request replaces the one under way, even if it is refused.
     if host.answer == Some(Due::OnArrival) {
-        simulation.playback.goal = None;
+        simulation.playback.cancel_goal();
         opener.cancel();
     }
     let due = admit(&line, &simulation).and_then(|request| match request {
@@ -101,8 +101,8 @@ fn tell(
     link_state: Res<State<LinkState>>,
 ) {
     let (world, playback) = (public_world(&simulation), &simulation.playback);
-    let is_under_way = *link_state == LinkState::Opening || playback.goal.is_some();
-    let seeking = is_under_way || playback.playing && playback.seek.is_some();
+    let is_under_way = *link_state == LinkState::Opening || playback.goal().is_some();
+    let seeking = is_under_way || playback.is_playing() && playback.hurries_to().is_some();
     let mut jumped = host.steady_run != Some(simulation.run_id) || host.answer == Some(Due::OnArrival);
     // Unlike captions, the host receives events during `RunTo`, since it needs the event that ends it.
     jumped |= jumps.read().filter(|jump| !matches!(jump, TimeJump::RunTo | TimeJump::Undo)).count() > 0;
@@ -120,7 +120,7 @@ fn tell(
     }
     let is_answer = host.answer.take_if(|due| *due == Due::ThisFrame || !seeking).is_some();
     if is_answer || browser.is_host_report_due() {
-        let (playing, speed) = (playback.playing, playback.speed);
+        let (playing, speed) = (playback.is_playing(), playback.speed());
         let shown =
             PageState { playing, speed, seeking, link: &link::fragment(), selected: selected.thing() };
         let events = world.map(|world| host.events.take(world)).unwrap_or_default();

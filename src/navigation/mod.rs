@@ -113,8 +113,10 @@ fn pause_behind_workspace(
     mut paused_run: Local<Option<u64>>,
 ) {
     if page.workspace().is_none() {
-        simulation.playback.playing |= paused_run.take() == Some(simulation.run_id);
-    } else if std::mem::take(&mut simulation.playback.playing) {
+        if paused_run.take() == Some(simulation.run_id) {
+            simulation.playback.set_playing(true);
+        }
+    } else if simulation.playback.pause() {
         *paused_run = Some(simulation.run_id);
     }
 }

@@ -52,7 +52,7 @@ fn decide_redraw(
     if touched > 0 || around.is_changed() || input.iter().flat_map(|input| &input.events).any(is_new) {
         redraw.touched = now;
     }
-    let playing = simulation.playback.playing;
+    let playing = simulation.playback.is_playing();
     // Text that is written on the scene has to keep up with it.
     let is_gliding = || !scene.0.replicas.iter().map(|replica| replica.pose).eq(formation(&scene.0));
     if projection.is_changed() || scene.is_changed() && is_gliding() {

@@ -36,7 +36,7 @@ fn follow_playback(
     (simulation, jumping, wave): (Res<Simulation>, Res<Jumping>, Res<StallWave>),
     (mut cues, mut redraw): (ResMut<Cues>, ResMut<RedrawState>),
 ) {
-    let pace = simulation.playback.playing.then_some(simulation.playback.pace);
+    let pace = simulation.playback.is_playing().then_some(simulation.playback.pace());
     *cues = Cues { run: simulation.run_id, pace, is_jumping: jumping.0, ..*cues };
     if wave.is_changed() {
         redraw.wake();

@@ -174,6 +174,6 @@ fn back_to_an_incident_does_not_start_its_clock() {
     in_new_tab("v=1&incident=7&paused=1", |app| {
         app.press(Intent::GoHome);
         assert!(app.go(true));
-        assert!(app.page().is_in_lesson() && !app.simulation().playback.playing);
+        assert!(app.page().is_in_lesson() && !app.simulation().playback.is_playing());
     });
 }

@@ -42,5 +42,5 @@ fn input_is_handled_in_the_next_frame() {
 fn a_script_resumes_playback_at_once() {
     let mut app = idle_app();
     assert_eq!(switchyard_act(&serde_json::to_string(&Intent::Play).unwrap()), None);
-    assert!(runs_frame(&mut app) && app.simulation().playback.playing);
+    assert!(runs_frame(&mut app) && app.simulation().playback.is_playing());
 }

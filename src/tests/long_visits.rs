@@ -15,7 +15,8 @@ fn starts_over(app: &mut TestApp) -> bool {
     // `TestApp::frame` would count as a script.
     (0..3).for_each(|_| app.app.update());
     let mut simulation = app.app.world_mut().resource_mut::<Simulation>();
-    (simulation.playback.ended, simulation.playback.playing) = (true, false);
+    simulation.playback.mark_ended();
+    simulation.playback.pause();
     let run = simulation.run_id;
     app.app.update();
     app.simulation().run_id > run
@@ -26,7 +27,10 @@ fn an_untouched_page_starts_over_and_keeps_its_address() {
     let mut app = TestApp::before_first_frame(FakeBrowser::default());
     for _ in 0..2 {
         assert!(starts_over(&mut app));
-        assert_eq!((app.simulation().world().now(), app.simulation().playback.playing), (FIRST_MOMENT, true));
+        assert_eq!(
+            (app.simulation().world().now(), app.simulation().playback.is_playing()),
+            (FIRST_MOMENT, true)
+        );
     }
     app.browser.fire_timeouts();
     assert_eq!(app.browser.contents().address, "");

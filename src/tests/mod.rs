@@ -121,7 +121,8 @@ impl TestApp {
         for _ in 0..MAX_FRAMES {
             (0..3).for_each(|_| self.frame());
             let (state, Simulation { playback, imports, .. }) = (self.state(), self.simulation());
-            let is_seeking = playback.goal.is_some() || playback.playing && playback.seek.is_some();
+            let is_seeking =
+                playback.goal().is_some() || playback.is_playing() && playback.hurries_to().is_some();
             if state["opening"] == false
                 && state["lab"]["ready"] != false
                 && !is_seeking

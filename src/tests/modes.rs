@@ -43,7 +43,7 @@ fn a_paused_run_stays_paused_after_a_double_click_on_restart() {
     let mut app = TestApp::paused();
     app.act([Intent::SameStartAgain, Intent::SameStartAgain]);
     app.run_until(|state| state["now_micros"].as_u64() >= Some(FIRST_MOMENT.as_micros()));
-    assert!(!app.simulation().playback.playing);
+    assert!(!app.simulation().playback.is_playing());
 }
 
 #[test]
@@ -153,5 +153,5 @@ fn the_new_cluster_form_pauses_the_run_while_it_is_open() {
 
     app.act([Intent::Dismiss]);
     assert!(app.state()["planner"].is_null());
-    assert_eq!((app.simulation().playback.playing, app.simulation().run_id), (true, 0));
+    assert_eq!((app.simulation().playback.is_playing(), app.simulation().run_id), (true, 0));
 }

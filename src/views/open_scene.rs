@@ -33,7 +33,7 @@ impl Default for SceneSlot {
 
 impl Simulation {
     pub(crate) fn as_run(&self) -> Run<'_> {
-        let goal = self.playback.goal.or(self.playback.seek);
+        let goal = self.playback.destination();
         Run {
             number: self.run_id,
             scene: self.scene(),
@@ -41,7 +41,7 @@ impl Simulation {
             time: self.timeline(),
             twin: self.twin(),
             goal,
-            is_playing: self.playback.playing,
+            is_playing: self.playback.is_playing(),
             forecast: None,
             surveys: None,
             colors: self.scene_builder.job_colors(),

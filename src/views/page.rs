@@ -94,7 +94,7 @@ pub(super) fn refresh(
         location: Location::clone(page),
         options: page.options,
         colors: simulation.scene_builder.job_colors().by,
-        is_playing: simulation.playback.playing,
+        is_playing: simulation.playback.is_playing(),
         typed: details.terminal.0.changes(),
         at: time.elapsed_secs_f64(),
     };
@@ -126,8 +126,9 @@ impl PageSources<'_> {
     fn pace(&self) -> Pace {
         let playback = &self.simulation.playback;
         // A pause in slow motion keeps that speed on show, and with it the milliseconds.
-        let speed = if playback.playing || playback.pace < 1.0 { playback.pace } else { playback.speed };
-        Pace { playing: playback.playing, speed, reached: playback.reached }
+        let speed =
+            if playback.is_playing() || playback.pace() < 1.0 { playback.pace() } else { playback.speed() };
+        Pace { playing: playback.is_playing(), speed, reached: playback.reached() }
     }
 
     /// Builds the costly views. `update_live_parts` fills in the rest.
@@ -231,7 +232,7 @@ impl PageSources<'_> {
             }
         }
         if let TabView::Raft(log) = &mut view
-            && !simulation.playback.playing
+            && !simulation.playback.is_playing()
         {
             log.follow_messages(world);
         }

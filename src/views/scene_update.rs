@@ -132,7 +132,7 @@ pub(super) fn update_scene(
     *frames = frames.wrapping_add(1);
     let every = frames_per_scene(
         world.fleet().racks().len(),
-        playback.pace,
+        playback.pace(),
         !scene.0.leases.is_empty(),
         clock.delta_secs_f64(),
     );
@@ -142,7 +142,7 @@ pub(super) fn update_scene(
     let has_only_advanced = before.is_some_and(|before| {
         before.now <= source.now && Source { steps: source.steps, now: source.now, ..before } == source
     });
-    if playback.playing && has_only_advanced && !is_due && !*is_gliding && !messages {
+    if playback.is_playing() && has_only_advanced && !is_due && !*is_gliding && !messages {
         scene_builder.follow_traffic(world);
         return;
     }

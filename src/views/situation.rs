@@ -77,7 +77,7 @@ pub(crate) fn observe(
         leaders_term: world.leader().map(|(_, term)| term),
         comparison: baseline.map(|view| (view.since, view.swapped)),
         is_twin_behind: simulation.twin().map(|_| simulation.is_twin_behind()),
-        is_playing: playback.playing,
+        is_playing: playback.is_playing(),
         is_lab: page.is_in_lesson(),
         may_follow: !page.is_in_lesson() && !captions.has_looked_away,
         price: world.price(),
@@ -86,7 +86,8 @@ pub(crate) fn observe(
     if lab_sides.as_ref() != sides {
         *lab_sides = sides.cloned();
     } else if let Some((before, at)) = *last {
-        let can_wait = (playback.playing || playback.goal.is_some()) && time.elapsed_secs_f64() - at < EVERY;
+        let can_wait =
+            (playback.is_playing() || playback.goal().is_some()) && time.elapsed_secs_f64() - at < EVERY;
         if before == inputs || can_wait && before == (Inputs { progress: before.progress, ..inputs }) {
             return;
         }
@@ -97,7 +98,7 @@ pub(crate) fn observe(
         scenario,
         baseline,
         previous,
-        speed: playback.speed,
+        speed: playback.speed(),
         is_lab: inputs.is_lab,
         load: UsualLoad::of(&simulation.source),
     };

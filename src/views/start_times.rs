@@ -22,7 +22,7 @@ pub(super) fn advance(
     mut redraw: ResMut<RedrawState>,
 ) {
     let (began, budget) =
-        (Instant::now(), if simulation.playback.playing { WHILE_PLAYING } else { WHILE_PAUSED });
+        (Instant::now(), if simulation.playback.is_playing() { WHILE_PLAYING } else { WHILE_PAUSED });
     while began.elapsed() < budget && simulation.world().continue_forecast() {
         steps.0 += 1;
         redraw.wake();

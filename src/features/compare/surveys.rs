@@ -60,7 +60,7 @@ pub(super) fn update(
         surveys.is_question_unread = !surveys.is_answered(pair, source);
     }
     // While the run hurries to a moment, the caption may be about that instead.
-    if changed || simulation.playback.goal.is_some() {
+    if changed || simulation.playback.goal().is_some() {
         *asked_at = time.elapsed_secs_f64();
     } else if surveys.is_question_unread && time.elapsed_secs_f64() - *asked_at >= QUESTION_SECS {
         (surveys.is_question_unread, changed) = (false, true);

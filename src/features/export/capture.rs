@@ -138,8 +138,8 @@ fn step(
         return;
     }
     if capture.frames == SETTLING_FRAMES {
-        simulation.playback.playing = true;
-    } else if !simulation.playback.playing && !std::mem::replace(&mut capture.has_acted, true) {
+        simulation.playback.set_playing(true);
+    } else if !simulation.playback.is_playing() && !std::mem::replace(&mut capture.has_acted, true) {
         simulation.play_consequences();
         moved_on.write(MovedOn);
     }

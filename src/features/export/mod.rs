@@ -61,14 +61,14 @@ fn handle_intents(
         Export::of(&simulation.source, simulation.world()).with_slide(&observed.scene, look.0 == Theme::Dark)
     };
     // Keys and the host page can change the run behind the dialog.
-    if dialog.export.is_some() && dialog.made_of != shown && !simulation.playback.playing {
+    if dialog.export.is_some() && dialog.made_of != shown && !simulation.playback.is_playing() {
         (dialog.export, dialog.made_of) = (Some(export(&simulation)), shown);
     }
     for Routed(intent) in intents.read() {
         match (intent, &dialog.export) {
             (ExportIntent::Open, None) => {
                 (dialog.export, dialog.made_of) = (Some(export(&simulation)), shown);
-                dialog.was_playing = std::mem::take(&mut simulation.playback.playing);
+                dialog.was_playing = simulation.playback.pause();
             }
             (ExportIntent::Clip, Some(_)) if !has_clip(&simulation, &page) => {}
             (ExportIntent::Picture | ExportIntent::Clip, Some(export)) => {
@@ -103,7 +103,9 @@ fn handle_intents(
         }
     }
     if dialog.export.take_if(|_| !page.layers().export).is_some() {
-        simulation.playback.playing |= dialog.was_playing;
+        if dialog.was_playing {
+            simulation.playback.set_playing(true);
+        }
     }
 }
 

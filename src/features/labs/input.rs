@@ -12,7 +12,7 @@ use switchyard_lessons::lab::Lab;
 use switchyard_link::Display;
 
 use super::{DroppedLab, LabMessage, Labs, fetch};
-use crate::driver::{Playback, Simulation, StartRun};
+use crate::driver::{FIRST_SPEED, Simulation, StartRun};
 use crate::platform::browser::{Browser, Command, Saved};
 use crate::state::link::Opener;
 use crate::state::page::Page;
@@ -103,7 +103,7 @@ pub(super) fn take_input(
                 (labs.current, labs.investigation) = (None, None);
                 look.write(LookAt::Home);
                 simulation.scene_builder.color_by(Display::COLORS);
-                simulation.playback.set_speed(Playback::default().speed);
+                simulation.playback.set_speed(FIRST_SPEED);
                 runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
             }
             (LabMessage::Intent(LabIntent::ShareRound), Some(current))

@@ -21,7 +21,7 @@ use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
 
 use crate::app::{AppSystems, Lessons, Simulating};
-use crate::driver::{Playback, Simulation, StartRun};
+use crate::driver::{FIRST_SPEED, Simulation, StartRun};
 use crate::features::script::Scripting;
 use crate::platform::browser::{Browser, Command, Download, LoadError};
 use crate::state::extras::StateExtras;
@@ -149,7 +149,7 @@ impl Labs {
         if self.current.take_if(|current| current.run.is_some_and(is_other)).is_some()
             || self.investigation.take_if(|(_, run)| is_other(*run)).is_some()
         {
-            simulation.playback.set_speed(Playback::default().speed);
+            simulation.playback.set_speed(FIRST_SPEED);
         }
     }
 
@@ -338,7 +338,7 @@ fn direct(
         (None, None) => return,
     };
     if !is_ready {
-        simulation.playback.goal = None;
+        simulation.playback.cancel_goal();
     }
     for effect in effects {
         let playback = &mut simulation.playback;
@@ -348,10 +348,10 @@ fn direct(
                 runs.write(StartRun { source: *source, at: SimTime::ZERO, paused: true });
             }
             Effect::Hurry(at) => playback.hurry_to(at, true),
-            Effect::Pause => (playback.playing, playback.seek, playback.stop_at) = (false, None, None),
+            Effect::Pause => playback.halt(),
             Effect::Play { speed, until } => {
                 playback.set_speed(speed);
-                (playback.playing, playback.seek, playback.stop_at) = (true, None, Some(until));
+                playback.play_until(until);
                 if simulation.world().now() > SimTime::ZERO {
                     simulation.slow_down_with_pre_votes();
                 }
@@ -406,7 +406,7 @@ fn show(
         announce.write(Announce(Topic::Lab, problem.clone()));
     }
     let view = current.as_ref().map(|current| {
-        let mut view = current.session.view(simulation.world(), simulation.playback.playing);
+        let mut view = current.session.view(simulation.world(), simulation.playback.is_playing());
         if let Some(twin) = simulation.twin() {
             view.compare_with(twin.time().world());
         }

@@ -85,7 +85,7 @@ pub(super) fn update(
         link.display = Display { camera: Some(camera), colors, ..page.options.add_to(page.to_display()) };
         link.compared = comparison.compared(link.display.tab == Some(Some(Tab::Compare)));
         link.forecast = forecast.question(link.origin.is_sample());
-        link.finish(time, labs.session(simulation.run_id), playback.speed, playback.playing);
+        link.finish(time, labs.session(simulation.run_id), playback.speed(), playback.is_playing());
     }
     let form =
         planning.link().filter(|form| page.has_builder() && !opener.is_new_file_in(form)).map(|form| {
@@ -96,7 +96,7 @@ pub(super) fn update(
         address::follow(
             &browser,
             form.as_ref().or(link.as_ref()).unwrap_or(&Link::default()),
-            playback.playing,
+            playback.is_playing(),
             touched,
         );
     }

@@ -77,7 +77,7 @@ fn draw(
     };
     // A lab, a slide or a close-up refers to its labels, so it needs each one as soon as it applies.
     let is_scripted = labs.view().is_some() || page.has_slides();
-    let plays = simulation.playback.playing && !is_scripted && !captions.shown().topic.is_requested();
+    let plays = simulation.playback.is_playing() && !is_scripted && !captions.shown().topic.is_requested();
     steady.begin(time.elapsed_secs(), (captions.shown().text(), *projection), plays);
     // The caption has the reason for a job that is marked in any other way.
     let wanted = (
@@ -146,7 +146,7 @@ fn draw(
         }
         let is_calm = labeling.overlay.is_empty() && focus.subjects.is_empty() && !is_on_replicas;
         if explains && !is_on_replicas {
-            drawn.symbol(&mut labeling, !is_calm, (time.elapsed_secs(), simulation.playback.playing));
+            drawn.symbol(&mut labeling, !is_calm, (time.elapsed_secs(), simulation.playback.is_playing()));
         }
         let has_room = (free.height() >= ROOMY || scene.staging.is_low) && page.details().is_none();
         drawn.labels.extend(labeling.names(&names(scene, is_calm && has_room, is_on_replicas)));

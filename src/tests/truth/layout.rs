@@ -117,10 +117,10 @@ impl Visit {
 
     /// Returns the previous value. Unlike the intents, this doesn't cancel a slow motion or a seek.
     fn set_playing(&mut self, is_playing: bool) -> bool {
-        std::mem::replace(
-            &mut self.app.app.world_mut().resource_mut::<Simulation>().playback.playing,
-            is_playing,
-        )
+        let playback = &mut self.app.app.world_mut().resource_mut::<Simulation>().into_inner().playback;
+        let was_playing = playback.is_playing();
+        playback.set_playing(is_playing);
+        was_playing
     }
 
     fn layout_defects(&mut self) -> Vec<String> {
@@ -221,7 +221,7 @@ fn frames_that_run_out_of_time_are_the_same_in_every_visit() {
         let mut visit = Visit::open("v=1&scene=cluster");
         visit.press(Intent::GoTo { secs: 86_400.0 });
         visit.wait(3);
-        assert!(visit.app.simulation().playback.goal.is_some());
+        assert!(visit.app.simulation().playback.goal().is_some());
         visit.app.simulation().world().steps()
     };
     assert_eq!(steps(), steps());

@@ -62,7 +62,7 @@ impl Visit {
         browser.contents().address = format!("{link}&paused=1");
         let mut app = TestApp::in_browser(browser);
         app.app.insert_resource(TimeUpdateStrategy::ManualDuration(FRAME));
-        while app.simulation().is_placeholder || app.simulation().playback.playing {
+        while app.simulation().is_placeholder || app.simulation().playback.is_playing() {
             assert_eq!(app.browser.contents().link_error, "");
             app.frame();
         }
@@ -136,7 +136,7 @@ impl Visit {
     }
 
     fn catch_up(&mut self) {
-        while self.app.simulation().playback.goal.is_some() {
+        while self.app.simulation().playback.goal().is_some() {
             self.wait(1);
         }
     }
@@ -158,8 +158,8 @@ impl Visit {
         let moment = (self.log.len(), self.secs() as u64 / 100);
         // In fast forward, the picture is only rebuilt every few frames.
         let playback = &self.app.simulation().playback;
-        let asks_terminal = playback.goal.is_none()
-            && (!playback.playing || playback.pace <= switchyard_cluster3d::cues::FAST)
+        let asks_terminal = playback.goal().is_none()
+            && (!playback.is_playing() || playback.pace() <= switchyard_cluster3d::cues::FAST)
             && self.terminal_asked.replace(moment) != Some(moment);
         let (resources, simulation) = (self.app.app.world(), self.app.simulation());
         if std::mem::replace(&mut self.run, simulation.run_id) != simulation.run_id {

@@ -99,7 +99,7 @@ fn held(oracle: &Oracle<'_>, nodes: &[NodeId]) -> usize {
 }
 
 fn settled(visit: &mut Visit) -> Lead {
-    while visit.app.simulation().playback.goal.is_some() || visit.scene().lead.unwrap().number.value == "…"
+    while visit.app.simulation().playback.goal().is_some() || visit.scene().lead.unwrap().number.value == "…"
     {
         visit.wait(1);
     }

@@ -113,7 +113,7 @@ fn restart_returns_to_the_question() {
     let mut visit = Visit::open("v=1&scene=quotas&t=230min&speed=10");
     visit.press(Intent::Pause);
     visit.press(Intent::SameStartAgain);
-    while visit.app.simulation().playback.playing {
+    while visit.app.simulation().playback.is_playing() {
         visit.wait(1);
     }
     assert_eq!((visit.secs() as u64, visit.captions().shown().topic), (228 * 60, Topic::Lent));

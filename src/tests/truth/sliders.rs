@@ -24,7 +24,7 @@ fn lead(visit: &Visit) -> &Lead {
 fn settle(visit: &mut Visit) {
     let slices = |visit: &Visit| visit.app.app.world().non_send::<SceneSlot>().slices;
     let mut before = None;
-    while before.replace(slices(visit)) != before || visit.app.simulation().playback.goal.is_some() {
+    while before.replace(slices(visit)) != before || visit.app.simulation().playback.goal().is_some() {
         visit.wait(1);
     }
 }

@@ -107,7 +107,7 @@ fn the_clock_waits_for_a_decision_until_escape() {
     visit.wait(3);
     assert!(visit.scene().strip.is_none());
     visit.wait(60);
-    assert_eq!(visit.app.simulation().playback.pace as u32, 60);
+    assert_eq!(visit.app.simulation().playback.pace() as u32, 60);
     visit.press(visit.captions().shown().offers[0].intent.clone());
     assert!(visit.scene().strip.is_some(), "the caption leads back to the job");
 }

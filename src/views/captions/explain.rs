@@ -53,7 +53,7 @@ pub(super) fn answer(
     mut spoken: MessageWriter<Announce>,
 ) {
     let Explanation { tour, clicked, .. } = &mut *explanation;
-    if let Some((_, left)) = clicked.as_mut().filter(|_| simulation.playback.playing) {
+    if let Some((_, left)) = clicked.as_mut().filter(|_| simulation.playback.is_playing()) {
         *left -= time.delta_secs_f64();
     }
     clicked.take_if(|(_, left)| *left < 0.0);

@@ -3,19 +3,20 @@
 pub(crate) mod explain;
 pub(crate) mod seeking;
 
+use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::camera::Orbit;
 use switchyard_cluster3d::shapes::{CurrentScene, Ringed, Selected};
-use switchyard_controls::intent::{FullPage, Intent, Tab};
+use switchyard_controls::intent::{FullPage, Tab};
 use switchyard_controls::location::Tool;
 use switchyard_lessons::lab::{Diagram, LabView};
 use switchyard_model::SimTime;
 use switchyard_panels::{MIDDLE, TabView};
 use switchyard_view::announce;
 use switchyard_view::captions::{
-    Anchor, Caption, Focus, Narrator, Offer, Shot, Topic, headline, inside_node, ringed,
+    Caption, CaptionSources, Focus, Narrator, Shot, Topic, Viewer, choose, headline, inside_node, ringed,
 };
 use switchyard_view::embed::Controls;
 use switchyard_view::raft::bring_replicas_forward;
@@ -23,7 +24,7 @@ use switchyard_view::raft::bring_replicas_forward;
 use self::explain::Explanation;
 pub(crate) use self::explain::TourMessage;
 use crate::app::{AppSystems, BeforeSimulate};
-use crate::driver::{LastRestart, Simulation};
+use crate::driver::{LastRestart, Simulation, SpeedRequest};
 use crate::features::baseline::Baseline;
 use crate::features::hero::Hero;
 use crate::features::labs::Labs;
@@ -113,7 +114,7 @@ pub(crate) fn plugin(app: &mut App) {
 }
 
 fn note_goal(simulation: Res<Simulation>, mut jumping: ResMut<Jumping>) {
-    jumping.0 = simulation.playback.goal.is_some();
+    jumping.0 = simulation.playback.goal().is_some();
 }
 
 /// A caption doesn't outlive a jump in time, and makes way for whatever the visitor does.
@@ -140,7 +141,7 @@ fn notice_interruptions(
         has_leader: world.leader().is_some(),
     };
     let before = before.replace(now).unwrap_or(now);
-    let hurries = playback.seek.is_some() && now.now != before.now;
+    let hurries = playback.hurries_to().is_some() && now.now != before.now;
     let jumped =
         seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now;
     let acted = asked && now.interventions != before.interventions;
@@ -170,23 +171,43 @@ fn notice_interruptions(
     }
 }
 
+/// The features that may have a caption of their own.
+#[derive(SystemParam)]
+struct Features<'w> {
+    labs: Res<'w, Labs>,
+    presenter: Res<'w, Presenter>,
+    scripting: Res<'w, Scripting>,
+    following: NonSend<'w, Following>,
+    explanation: Res<'w, Explanation>,
+    last_restart: Res<'w, LastRestart>,
+}
+
 fn narrate(
-    (mut simulation, observed): (ResMut<Simulation>, Res<Observed>),
-    (scene, baseline, labs): (Res<CurrentScene>, Res<Baseline>, Res<Labs>),
-    (page, shown, explanation, presenter): (Res<Page>, Res<CurrentPage>, Res<Explanation>, Res<Presenter>),
-    (window, scripting, orbit, browser): (Single<&Window>, Res<Scripting>, Res<Orbit>, Res<Browser>),
-    (following, last_restart): (NonSend<Following>, Res<LastRestart>),
+    (simulation, observed, scene, baseline): (
+        Res<Simulation>,
+        Res<Observed>,
+        Res<CurrentScene>,
+        Res<Baseline>,
+    ),
+    (page, shown, window, orbit, browser): (
+        Res<Page>,
+        Res<CurrentPage>,
+        Single<&Window>,
+        Res<Orbit>,
+        Res<Browser>,
+    ),
+    Features { labs, presenter, scripting, following, explanation, last_restart }: Features,
     (time, mut last, mut seeking): (Res<Time<Real>>, Local<f64>, Local<seeking::Seeking>),
-    mut captions: ResMut<Captions>,
-    (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
-    mut spoken: MessageWriter<Announce>,
+    (mut captions, mut rings, mut redraw): (ResMut<Captions>, ResMut<Ringed>, ResMut<RedrawState>),
+    (mut spoken, mut speed_requests): (MessageWriter<Announce>, MessageWriter<SpeedRequest>),
 ) {
     let now = time.elapsed_secs_f64();
     if now - *last < EVERY && !captions.is_interrupted && !observed.is_changed() {
         return;
     }
     let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
-    let (world, playing, controls) = (simulation.world(), simulation.playback.playing, page.options.controls);
+    let (world, playing, controls) =
+        (simulation.world(), simulation.playback.is_playing(), page.options.controls);
     let started_there = baseline.view().map(|view| ringed(&scene.0, &view.started_there));
     let rings_changed = rings.set_if_neq(Ringed(started_there.unwrap_or_default()));
 
@@ -204,61 +225,58 @@ fn narrate(
     captions.notice.take_if(|(_, left)| *left <= 0.0);
     let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
     let details = shown.page.as_ref().and_then(|page| page.tab.as_ref());
-    // A notice keeps repairs and Undo, so that several actions can be undone in a row.
-    let undo = captions.story.offers.iter().filter(|offer| offer.reverts() && labs.view().is_none());
-    let undo_restart = || last_restart.can_undo(&simulation).then(|| Offer::new("Undo", Intent::Undo));
-    let mut wanted = (captions.notice.as_ref())
-        .map(|(notice, _)| Caption {
-            offers: undo.cloned().chain(undo_restart()).collect(),
-            ..notice.clone()
-        })
-        .or(seeking.caption(&simulation, now))
-        .or_else(|| explanation.caption(&scene.0))
-        .or_else(|| presenter.caption(world.now()))
-        .or_else(|| following.caption(&simulation))
-        .or_else(|| {
-            let lab = labs.view().filter(|lab| lab.task.is_some())?;
-            scripting.state.challenge_caption(&lab.text, world, page.shows(Tool::Script))
-        })
-        .or_else(|| labs.view().map(|lab| lab_step(lab, world, playing)))
-        .or_else(|| match details {
+    let (lab, has_script) = (labs.view(), page.shows(Tool::Script));
+    let describes_selection =
+        observed.scene.panel.as_ref().is_some_and(|panel| panel.describes(inspector.map(|view| view.thing)));
+    let job_on_both_sides = || {
+        let Thing::Job(job) = inspector?.thing else { return None };
+        observed.scene.sides.as_ref()?.job_caption(simulation.as_run(), job)
+    };
+    let selection = || {
+        job_on_both_sides()
+            .or_else(|| inspector.map(|view| Caption::of_selection(view, page.open_node())))
+            .or_else(|| Some(inside_node(world, page.open_node()?, has_touch)))
+    };
+    let sources = CaptionSources {
+        files: observed.scene.caption.clone().filter(|_| page.page() == Some(FullPage::Files)),
+        notice: captions.notice.as_ref().map(|(notice, _)| notice.clone()),
+        seek: seeking.caption(&simulation, now),
+        explanation: explanation.caption(&scene.0),
+        slide: presenter.caption(world.now()),
+        replay: following.caption(&simulation),
+        challenge: lab
+            .filter(|lab| lab.task.is_some())
+            .and_then(|lab| scripting.state.challenge_caption(&lab.text, world, has_script)),
+        lab_step: lab.map(|lab| lab_step(lab, world, playing)),
+        raft_log: match details {
             Some(TabView::Raft(log)) if captions.is_selection_newer || page.entry().is_none() => {
                 log.caption(world)
             }
             _ => None,
-        })
-        .or_else(|| {
-            let is_described = observed.scene.panel.as_ref()?.describes(inspector.map(|view| view.thing));
-            observed.scene.caption.clone().filter(|_| is_described && page.open_node().is_none())
-        })
-        .or_else(|| {
-            let Thing::Job(job) = inspector.filter(|_| captions.is_selection_newer)?.thing else {
-                return None;
-            };
-            observed.scene.sides.as_ref()?.job_caption(simulation.as_run(), job)
-        })
-        .or_else(|| {
-            let selection = inspector.map(|view| Caption::of_selection(view, page.open_node()));
-            let inside = || Some(inside_node(world, page.open_node()?, has_touch));
-            selection.or_else(inside).filter(|_| captions.is_selection_newer)
-        })
-        .or_else(|| scripting.state.caption(world, page.shows(Tool::Script), playing))
-        .unwrap_or_else(|| {
-            if page.options.captions() {
-                captions.story.clone()
-            } else {
-                without_words(&captions.story, headline)
-            }
-        });
-    if wanted.topic.follows_run() {
-        wanted.focus.shows_gap &= !captions.has_looked_away;
-        if captions.has_looked_away || orbit.is_pinned() {
-            wanted.focus.shot = Shot::Cluster;
-            wanted.focus.notes.retain(|note| !matches!(note.anchor, Anchor::Entry(..)));
-        }
-    }
+        },
+        scene_panel: observed
+            .scene
+            .caption
+            .clone()
+            .filter(|_| describes_selection && page.open_node().is_none()),
+        selection: captions.is_selection_newer.then(selection).flatten(),
+        script: scripting.state.caption(world, has_script, playing),
+        story: captions.story.clone(),
+        headline,
+    };
+    let viewer = Viewer {
+        controls,
+        wants_words: page.options.captions(),
+        is_presenting: page.has_slides(),
+        has_looked_away: captions.has_looked_away,
+        has_moved_camera: orbit.is_pinned(),
+        can_undo_restart: captions.notice.is_some() && last_restart.can_undo(&simulation),
+        awaits_play: simulation.playback.awaits_play() && !playing,
+        is_rewound: !simulation.timeline().is_live() && !observed.scene.is_precomputed,
+    };
+    let mut wanted = choose(sources, viewer);
     captions.shows_log = details.is_some_and(|view| view.tab().parent() == Tab::Raft)
-        && labs.view().is_none()
+        && lab.is_none()
         && page.open_node().is_none()
         && page.layers().pen.is_none()
         && wanted.topic != Topic::Explanation
@@ -266,73 +284,39 @@ fn narrate(
     if captions.shows_log {
         bring_replicas_forward(world, &mut wanted.focus);
     }
-    if let Some(details) = details {
+    if let Some(details) = details.filter(|_| controls != Controls::None) {
         details.adjust_offers(&mut wanted);
-    }
-    if simulation.playback.awaits_play && !playing && wanted.topic == Topic::Headline {
-        wanted.offers.insert(0, Offer::new("Play the simulation", Intent::Play));
     }
     wanted.focus.shows_gap |= captions.strip == Some(true);
     wanted.focus.hides_strip =
         page.details().is_some() || !captions.strip.unwrap_or(window.width() >= STRIP_OPENS_FROM);
-    if controls != Controls::Full || page.has_slides() {
-        wanted.offers.retain(|offer| !matches!(offer.intent, Intent::Share | Intent::OpenScene(_)));
-    }
-    if controls == Controls::None {
-        wanted.offers.clear();
-    } else if !simulation.timeline().is_live()
-        && wanted.offers.len() < 3
-        && labs.view().is_none()
-        && wanted.topic != Topic::Baseline
-        && !observed.scene.is_precomputed
-    {
-        wanted.offers.push(Offer::new("Return to the present", Intent::GoLive));
-    }
 
-    // The cards of Your files say what the notices about them would.
-    if page.page() == Some(FullPage::Files)
-        && let Some(own) = &observed.scene.caption
-    {
-        wanted = own.clone();
-    }
     let before = captions.shown().clone();
     let interrupts = std::mem::take(&mut captions.is_interrupted);
     let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));
     let caption = captions.narrator.shown();
-    simulation.playback.is_held = is_selected && caption.topic.follows_run();
+    speed_requests.write(SpeedRequest::Select(is_selected && caption.topic.follows_run()));
     let is_unread = is_new || (&caption.title, &caption.body) != (&before.title, &before.body);
     if is_unread && caption.topic == Topic::YourChoice {
-        simulation.playback.make_time_to_decide();
+        speed_requests.write(SpeedRequest::Decide);
         captions.read_by = None;
     } else if is_unread {
         captions.read_by = Some(now + caption.reading_secs());
     }
     // Finding out how long a caption lasts takes some work, so that waits until the run plays from here.
-    let plays = playing && simulation.playback.seek.is_none() && simulation.playback.goal.is_none();
+    let plays = playing && simulation.playback.destination().is_none();
     if let Some(read_by) = captions.read_by.take_if(|_| plays) {
-        simulation.make_time_to_read(caption.lifetime, (read_by - now).max(0.0));
+        speed_requests
+            .write(SpeedRequest::Read { lifetime: caption.lifetime, secs: (read_by - now).max(0.0) });
     }
     let is_story = page.options.captions() && caption.topic.is_announced();
     // A script's results and errors all have one topic.
     let is_news = is_new || caption.topic == Topic::Script;
-    if is_news && is_story && caption.title != before.title && simulation.playback.seek.is_none() {
+    if is_news && is_story && caption.title != before.title && simulation.playback.hurries_to().is_none() {
         spoken.write(Announce(announce::Topic::Caption, caption.text()));
     }
     if (*caption != before || rings_changed) && !observed.is_changed() {
         redraw.wake();
-    }
-}
-
-/// With captions turned off, the scene still turns to the subject of the story.
-fn without_words(story: &Caption, headline: Caption) -> Caption {
-    let Focus { shot, shows_gap, pinned_job, spotlight, secs, .. } = story.focus;
-    Caption {
-        topic: story.topic,
-        offers: story.offers.clone(),
-        lab: story.lab,
-        lifetime: story.lifetime,
-        focus: Focus { shot, shows_gap, pinned_job, spotlight, secs, ..Focus::default() },
-        ..headline
     }
 }
 

@@ -23,7 +23,7 @@ struct Seek {
 impl Seeking {
     pub(crate) fn caption(&mut self, simulation: &Simulation, wall_secs: f64) -> Option<Caption> {
         let now = simulation.world().now();
-        let goal = simulation.playback.goal.filter(|goal| simulation.timeline().is_slow_to_seek(*goal));
+        let goal = simulation.playback.goal().filter(|goal| simulation.timeline().is_slow_to_seek(*goal));
         self.0.take_if(|seek| Some(seek.goal) != goal);
         let seek = self.0.get_or_insert(Seek { goal: goal?, from: now, began: wall_secs });
         seek.from = seek.from.min(now);

@@ -9,7 +9,8 @@ const layout = find('#controls > .layout', HTMLElement);
 /** CSS pixels for each logical one. It is zero until the app has shown its first page. */
 let scale = 0;
 let reported = '';
-let width = 0;
+/** The width and the arrangement for which heights are being kept. */
+let keptFor = '';
 let isDue = false;
 
 new ResizeObserver(measureSoon).observe(layout);
@@ -48,8 +49,9 @@ function measure() {
 /** At one width of the page, an element with `data-keeps-height` only gets taller. */
 function keepHeights() {
   const all = /** @type {NodeListOf<HTMLElement>} */ (layout.querySelectorAll('[data-keeps-height]'));
-  if (width !== layout.offsetWidth) all.forEach(forgetHeight);
-  width = layout.offsetWidth;
+  const page = `${layout.offsetWidth} ${layout.dataset.kind} ${layout.dataset.beside}`;
+  if (page !== keptFor) all.forEach(forgetHeight);
+  keptFor = page;
   for (const one of all) one.style.setProperty('--kept-height', `${one.offsetHeight}px`);
 }
 

@@ -4,6 +4,7 @@
 
 mod anchor;
 mod caption;
+mod choice;
 mod election;
 pub mod glossary;
 mod headline;
@@ -25,6 +26,7 @@ mod tests;
 
 pub use anchor::{anchor_bounds, inscribed_bounds, scenery_bounds, subject_bounds};
 pub use caption::{Anchor, Caption, Focus, LabLink, Note, Offer, Shot, Tone, Topic};
+pub use choice::{CaptionSources, Viewer, choose};
 pub(crate) use election::{control_plane, tally};
 pub(crate) use headline::llama3;
 pub use headline::{headline, inside_node};

@@ -6,8 +6,9 @@ use switchyard_actions::timeline::BOUNDS;
 use switchyard_controls::page_command::PlaybackCommand;
 use switchyard_model::{SimDuration, SimTime};
 
-use super::Simulation;
-use super::playback::run_to;
+use super::Seek;
+use super::advance::run_to;
+use crate::driver::Simulation;
 use crate::state::messages::{Notice, TimeJump};
 
 pub(crate) fn control_playback(world: &mut World, command: PlaybackCommand) {
@@ -15,17 +16,19 @@ pub(crate) fn control_playback(world: &mut World, command: PlaybackCommand) {
     let (mut jump, mut notice) = (None, None);
     // A user's seek or pause cancels the host's seek.
     let ends_goal = if command == PlaybackCommand::PlayPause {
-        simulation.playback.goal != simulation.playback.slow_seek
+        matches!(simulation.playback.seek, Some(Seek::Jump(_)))
     } else {
         matches!(command, PlaybackCommand::Seek { .. } | PlaybackCommand::RunTo(_) | PlaybackCommand::GoLive)
     };
-    simulation.playback.goal.take_if(|_| ends_goal);
+    if ends_goal {
+        simulation.playback.cancel_goal();
+    }
     let Simulation { playback, timeline, .. } = simulation;
     #[deny(clippy::wildcard_enum_match_arm)]
     match command {
-        PlaybackCommand::PlayPause => playback.playing ^= true,
-        PlaybackCommand::Play => playback.playing = true,
-        PlaybackCommand::Pause => playback.playing = false,
+        PlaybackCommand::PlayPause => playback.is_playing ^= true,
+        PlaybackCommand::Play => playback.is_playing = true,
+        PlaybackCommand::Pause => playback.is_playing = false,
         PlaybackCommand::SetSpeed(speed) => match pace::checked(speed) {
             Ok(speed) => playback.set_speed(speed),
             Err(error) => notice = Some(error.to_string()),
@@ -41,12 +44,13 @@ pub(crate) fn control_playback(world: &mut World, command: PlaybackCommand) {
             // Round so that a time survives a round trip through seconds.
             let at = SimTime::from_micros((secs.max(0.0) * 1e6).round() as u64);
             if timeline.is_slow_to_seek(at) {
-                playback.go_to(at);
-                playback.slow_seek = Some(at);
+                playback.resume_normally();
+                playback.seek = Some(Seek::Scrub(at));
             } else {
                 timeline.seek(at);
+                playback.seek = None;
             }
-            (playback.ended, playback.seek, jump) = (false, None, Some(TimeJump::Seek));
+            (playback.has_ended, jump) = (false, Some(TimeJump::Seek));
         }
         PlaybackCommand::GoTo { secs } => {
             simulation.go_to(SimTime::ZERO + SimDuration::from_secs_f64(secs).unwrap_or_default());
@@ -68,8 +72,8 @@ pub(crate) fn control_playback(world: &mut World, command: PlaybackCommand) {
 impl Simulation {
     /// Completes a slow seek at once, because the next command has to apply at its target.
     pub(crate) fn finish_seek(&mut self) {
-        let target = self.playback.slow_seek.take();
-        if let Some(at) = self.playback.goal.take_if(|goal| Some(*goal) == target) {
+        if let Some(Seek::Scrub(at)) = self.playback.seek {
+            self.playback.seek = None;
             self.timeline.seek(at);
         }
     }
