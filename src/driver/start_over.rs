@@ -5,8 +5,8 @@ use switchyard_cluster3d::camera::Orbit;
 use switchyard_link::Camera;
 
 use super::{Simulation, new_run};
-use crate::host::exports::is_scripted;
 use crate::state::display::CurrentSurroundings;
+use crate::state::extras::is_scripted;
 use crate::state::messages::Interacted;
 use crate::state::modes::LinkState;
 

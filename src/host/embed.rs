@@ -6,13 +6,13 @@ use switchyard_cluster3d::shapes::ReducedMotion;
 use switchyard_panels::{Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
 
-use super::exports::is_scripted;
 use crate::app::{BeforeSimulate, InputSource, PageVisible};
 use crate::driver::Simulation;
 use crate::driver::capture::Capture;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContext, EguiPostUpdateSet};
 use crate::state::display::{CurrentSurroundings, Look};
+use crate::state::extras::is_scripted;
 use crate::state::messages::PlayRequested;
 use crate::state::page::Page;
 

@@ -20,7 +20,7 @@ use crate::app::{AppSystems, InputSource};
 use crate::driver::Simulation;
 use crate::features::labs::Labs;
 use crate::platform::frames::{REQUESTED_FRAMES, request_frames};
-use crate::state::extras::{StateExtras, WATCHED};
+use crate::state::extras::{IS_SCRIPTED, StateExtras, WATCHED};
 use crate::state::messages::{IntentMessage, Notice};
 
 thread_local! {
@@ -28,16 +28,10 @@ thread_local! {
     static STOP_AT: Cell<Option<f64>> = const { Cell::new(None) };
     static SEEK: Cell<Option<f64>> = const { Cell::new(None) };
     static STATE: RefCell<String> = const { RefCell::new(String::new()) };
-    static IS_SCRIPTED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Serializing the state is expensive, so it stops this many frames after the last request.
 const FRAMES_WATCHED: u32 = REQUESTED_FRAMES;
-
-/// Whether a script has ever sent an intent, read the state or asked for a time.
-pub(crate) fn is_scripted() -> bool {
-    IS_SCRIPTED.get()
-}
 
 /// Sends an intent as JSON, such as `"kill_leader"` or `{"set_speed":60}`. Returns an error message if it is invalid.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]

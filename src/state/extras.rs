@@ -1,10 +1,11 @@
-//! What any system may add to the state that scripts can read.
+//! Whether a script is watching the page, and what any system may add to the state that it reads.
 
 use std::cell::Cell;
 
 use bevy::prelude::*;
 
 thread_local! {
+    pub(crate) static IS_SCRIPTED: Cell<bool> = const { Cell::new(false) };
     pub(crate) static WATCHED: Cell<u32> = const { Cell::new(0) };
 }
 
@@ -19,4 +20,8 @@ impl StateExtras {
             self.0.insert(key.to_owned(), value());
         }
     }
+}
+/// Whether a script has ever sent an intent, read the state or asked for a time.
+pub(crate) fn is_scripted() -> bool {
+    IS_SCRIPTED.get()
 }

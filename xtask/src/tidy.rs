@@ -1,5 +1,6 @@
 //! `cargo xtask tidy`: automated checks of the repository's conventions.
 
+mod app_layers;
 mod files;
 mod imports;
 mod manual;
@@ -31,6 +32,7 @@ pub(crate) fn tidy() -> Outcome {
     let mut findings = Vec::new();
     for file in &files {
         sources::check(file, &mut findings);
+        app_layers::check(file, &mut findings);
         traces::check(file, &mut findings);
         version::check(file, &mut findings);
     }
