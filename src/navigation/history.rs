@@ -4,13 +4,13 @@
 //! never reach the browser, so they also work for private files.
 
 use bevy::prelude::*;
-use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::camera::Camera;
 use switchyard_cluster3d::camera::Orbit;
 use switchyard_controls::location::{
     HistoryChange, LessonKind, Location, Presentation, Zoom, history_change,
 };
 use switchyard_controls::scenes::Scene;
+use switchyard_engine::what_if::Question;
 use switchyard_link::Writer;
 use switchyard_view::present::DEMONSTRATIONS;
 
@@ -18,11 +18,11 @@ use super::link::Updating;
 use crate::app::AppSystems;
 use crate::driver::capture::Capture;
 use crate::driver::{Simulation, StartRun};
+use crate::features::compare::Comparison;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
 use crate::platform::browser::{Browser, Command, Saved};
-use crate::state::link;
-use crate::state::link::{Arrival, Opener, Request, RunLink, address};
+use crate::state::link::{Arrival, COVERED_RUN_KEY, Opener, Request, RunLink, address, shown};
 use crate::state::page::Page;
 
 const _: () = assert!(Presentation::DEMONSTRATIONS == DEMONSTRATIONS.len());
@@ -36,6 +36,8 @@ struct Entry {
     location: Location,
     /// The camera's pose, if the visitor had zoomed in by hand.
     camera: Option<Camera>,
+    /// The question in the open form, which its run's link leaves out.
+    question: Option<Question>,
     visit: usize,
     previous: Option<usize>,
 }
@@ -51,6 +53,8 @@ pub(crate) struct History {
     /// The current visit, and the run that it had in the last frame.
     visit: Option<(usize, u64)>,
     home: Option<usize>,
+    /// The latest visit to each other scene.
+    scenes: Vec<(Scene, usize)>,
 }
 
 impl History {
@@ -78,7 +82,7 @@ impl History {
         // Like its address, a page says nothing about the run behind it.
         if is_same_run || entry.location.page().is_none() {
             request.returns_to = Some((entry.location.clone(), entry.camera));
-            request.arrival.visit = Some(entry.visit);
+            (request.arrival.visit, request.question) = (Some(entry.visit), entry.question.clone());
         }
         (request.arrival.has_entry, request.arrival.entry) = (true, Some(index));
         Some(request)
@@ -113,10 +117,14 @@ impl History {
         self.visit = Some((visit, run_id));
         if location.is_home() {
             self.home = Some(visit);
+        } else if let Some(scene) = location.place().scene.filter(|_| !location.is_in_lesson()) {
+            self.scenes.retain(|(other, _)| *other != scene);
+            self.scenes.push((scene, visit));
         }
         let is_new = if arrival.has_entry { arrival.entry.is_none() } else { has_moved && !is_spare };
         let camera = (location.zoom() == Some(Zoom::Free)).then_some(camera);
-        let entry = Entry { location: location.clone(), camera, visit, previous: self.current };
+        let question = location.has_builder().then(shown::form_question).flatten();
+        let entry = Entry { location: location.clone(), camera, question, visit, previous: self.current };
         if let Some(index) = arrival.entry.or(self.current).filter(|_| !is_new) {
             self.entries[index] = Entry { previous: self.entries[index].previous, ..entry };
             self.current = Some(index);
@@ -133,6 +141,27 @@ pub(super) fn plugin(app: &mut App) {
         Update,
         update.in_set(AppSystems::Publish).before(Updating).run_if(not(resource_exists::<Capture>)),
     );
+}
+
+/// With `resumes`, the scene is as the visitor left it, if they have been there. Otherwise it starts over.
+pub(super) fn open_scene(world: &mut World, scene: Scene, resumes: bool) {
+    let history = world.resource::<History>();
+    let is_left = |visit: &usize| resumes && history.visit.is_none_or(|(current, _)| current != *visit);
+    if resumes && scene == Scene::HOME && history.home.as_ref().is_none_or(is_left) {
+        return go_home(world);
+    }
+    let visit =
+        history.scenes.iter().find(|(other, _)| *other == scene).map(|(_, visit)| *visit).filter(is_left);
+    // The visitor's files may have been replaced since.
+    let run = visit.and_then(|visit| history.visits[visit].clone()).filter(|run| !run.is_private);
+    let resumed = run.map(Request::of_run).map(|mut request| {
+        request.arrival.visit = visit;
+        request
+    });
+    match resumed.map_or_else(|| Request::read(&scene.link()), Ok) {
+        Ok(request) => world.non_send_mut::<Opener>().start(request),
+        Err(refusal) => debug_assert!(false, "{refusal:?}"),
+    }
 }
 
 pub(super) fn go_home(world: &mut World) {
@@ -154,13 +183,18 @@ pub(super) fn go_home(world: &mut World) {
 /// This runs before the current link is updated, so that link still describes the place that is being left.
 fn update(
     (simulation, page, browser, orbit): (Res<Simulation>, Res<Page>, Res<Browser>, Res<Orbit>),
-    (labs, presenter, starts): (Res<Labs>, Res<Presenter>, Res<Messages<StartRun>>),
+    (labs, presenter, comparison, starts): (
+        Res<Labs>,
+        Res<Presenter>,
+        Res<Comparison>,
+        Res<Messages<StartRun>>,
+    ),
     (mut history, mut opener): (ResMut<History>, NonSendMut<Opener>),
     mut told: Local<Option<(Location, u64)>>,
 ) {
     if let Some((visit, run_id)) = history.visit
         // A workspace pauses the run, which shouldn't still be paused when the logo leads back to it.
-        && let Some(run) = link::shown().filter(|run| run.run_id == run_id)
+        && let Some(run) = shown().filter(|run| run.run_id == run_id)
         && (history.visits[visit].is_none() || told.as_ref().is_none_or(|(at, _)| at.workspace().is_none()))
     {
         history.visits[visit] = Some(run);
@@ -168,6 +202,7 @@ fn update(
     // What is shown while the next run or demonstration is on its way isn't a place to return to.
     let is_on_the_way = opener.is_opening()
         || !starts.is_empty()
+        || comparison.is_about_to_play()
         || simulation.imports.is_starting_run()
         || page.presentation().is_some() && presenter.has_request();
     if is_on_the_way {
@@ -180,10 +215,18 @@ fn update(
     if !has_arrived && *told == now {
         return;
     }
-    if !page.is_home() && told.as_ref().is_some_and(|(at, _)| at.is_home()) {
-        let home = history.home.and_then(|visit| history.visits[visit].as_ref());
-        let text = home.filter(|run| !run.is_private).and_then(|run| Writer::default().write(&run.link).ok());
-        browser.run(Command::SavePlace { kind: Saved::Tab, name: HOME_KEY, text: &text.unwrap_or_default() });
+    let save = |name, visit: Option<usize>| {
+        let run = visit.and_then(|visit| history.visits[visit].as_ref()).filter(|run| !run.is_private);
+        let text = run.and_then(|run| Writer::default().write(&run.link).ok()).unwrap_or_default();
+        browser.run(Command::SavePlace { kind: Saved::Tab, name, text: &text });
+    };
+    if let Some((before, _)) = &*told {
+        if !page.is_home() && before.is_home() {
+            save(HOME_KEY, history.home);
+        }
+        if page.page().is_some() != before.page().is_some() {
+            save(COVERED_RUN_KEY, page.page().and(history.visit).map(|(visit, _)| visit));
+        }
     }
     let has_changed_screen =
         std::mem::replace(&mut *told, now).is_some_and(|(at, _)| !at.is_same_level(&page));

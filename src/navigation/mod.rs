@@ -8,12 +8,12 @@ mod zoom;
 use bevy::prelude::*;
 use switchyard_cluster3d::camera::LookAt;
 use switchyard_cluster3d::shapes::Selected;
+use switchyard_controls::intent::FullPage;
 use switchyard_controls::location::{Destination, Effect, Facts, Location, Navigate, Zoom, transition};
 use switchyard_controls::scenes::Steps;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hall::Hall;
-use switchyard_view::options::ViewOptions;
 
 use self::history::History;
 use crate::app::{BeforeSimulate, Simulating};
@@ -22,7 +22,7 @@ use crate::features::labs::Labs;
 use crate::features::script_replay;
 use crate::platform::browser::{Browser, Command};
 use crate::state::display::CurrentSurroundings;
-use crate::state::link::{self as links, Opener};
+use crate::state::link::{self as links};
 use crate::state::messages::{LookedAway, Notice, Picked};
 use crate::state::page::{Navigation, Page};
 use crate::views::captions::Captions;
@@ -40,6 +40,7 @@ pub(crate) fn plugin(app: &mut App) {
 
 /// Moves to the next location, and carries out the effects of that.
 fn navigate(world: &mut World, event: Navigate) {
+    let is_on_scenes = world.resource::<Page>().page() == Some(FullPage::Scenes);
     let (next, effects) = transition(world.resource::<Page>(), event, &facts(world));
     // The `cluster3d` crate draws the selection, and doesn't know the page.
     world.resource_mut::<Selected>().set_if_neq(Selected(next.selection().to_vec()));
@@ -49,10 +50,7 @@ fn navigate(world: &mut World, event: Navigate) {
     page.location = next;
     for effect in effects {
         match effect {
-            Effect::Load(Destination::Scene(scene)) => {
-                let result = world.non_send_mut::<Opener>().open(&scene.link());
-                debug_assert!(result.is_ok(), "{result:?}");
-            }
+            Effect::Load(Destination::Scene(scene)) => history::open_scene(world, scene, is_on_scenes),
             Effect::Load(Destination::Home) => history::go_home(world),
             Effect::Aim(None) => _ = world.write_message(LookAt::Home),
             Effect::Aim(Some(Zoom::Thing(thing))) => _ = world.write_message(LookAt::Thing(thing)),

@@ -41,6 +41,8 @@ pub(super) struct Contents {
     pub(super) controls: Controls,
     /// The blocks of HTML on the page, by name.
     pub(super) blocks: BTreeMap<String, Value>,
+    /// What the tab keeps across a reload, by name.
+    pub(super) tab_storage: BTreeMap<String, String>,
     timeouts: Vec<Weak<Callback>>,
 }
 
@@ -96,6 +98,9 @@ impl Platform for FakeBrowser {
                 contents
                     .blocks
                     .retain(|name, _| update["names"].as_array().unwrap().iter().any(|shown| shown == name));
+            }
+            Command::SavePlace { kind: Saved::Tab, name, text } => {
+                contents.tab_storage.insert(name.to_owned(), text.to_owned());
             }
             Command::SetTitle(title) => contents.title = title.to_owned(),
             Command::ShowLinkError(message) => contents.link_error = message.to_owned(),
@@ -172,8 +177,13 @@ impl Platform for FakeBrowser {
         vec![0; 4 * image.pixels[0] * image.pixels[1]]
     }
 
-    fn saved_place(&self, _: Saved, _: &str) -> String {
-        String::new()
+    fn saved_place(&self, kind: Saved, name: &str) -> String {
+        self.contents()
+            .tab_storage
+            .get(name)
+            .filter(|_| matches!(kind, Saved::Tab))
+            .cloned()
+            .unwrap_or_default()
     }
 
     fn labs(&self, _: &str) -> String {

@@ -10,7 +10,7 @@ use switchyard_test_data::seeds;
 
 use super::fake_browser::stall_workers;
 use super::recorded::INTENTS;
-use super::{TestApp, in_new_tab};
+use super::{TestApp, after_reload, in_new_tab};
 use crate::driver::offer_file;
 use crate::navigation::facts;
 use crate::navigation::link::{switchyard_link, switchyard_open_link};
@@ -62,6 +62,43 @@ fn back_and_then_forward_restores_the_location() {
             }
         });
     }
+}
+
+#[test]
+fn a_reload_on_a_page_keeps_the_run_behind_it() {
+    for page in [FullPage::Scenes, FullPage::Learn] {
+        in_new_tab(START, |app| {
+            let digest = app.press(Intent::KillNode).press(Intent::ShowPage(Some(page))).digest();
+            after_reload(app, |reloaded| {
+                assert_eq!(reloaded.page().page(), Some(page));
+                assert_eq!(reloaded.press(Intent::ShowPage(None)).digest(), digest);
+            });
+        });
+    }
+}
+
+#[test]
+fn a_scene_resumes_as_it_was_left() {
+    for scene in [Scene::HOME, Scene::Nvl72, Scene::Operations] {
+        in_new_tab(&format!("{}&paused=1", scene.link()), |app| {
+            stall_workers();
+            let digest = app.press(Intent::KillLeader).digest();
+            for next in [Scene::Raft, scene] {
+                app.press(Intent::ShowPage(Some(FullPage::Scenes))).press(Intent::OpenScene(next));
+            }
+            assert_eq!((app.page().scene(), app.digest()), (Some(scene), digest));
+        });
+    }
+}
+
+#[test]
+fn back_closes_details_whichever_view_it_has() {
+    in_new_tab(START, |app| {
+        app.press(Intent::OpenTab(Tab::Queue)).press(Intent::OpenTab(Tab::Events));
+        assert!(app.go(true));
+        assert_eq!(app.page().details(), None);
+        assert!(!app.go(true));
+    });
 }
 
 #[test]

@@ -6,6 +6,8 @@ import { notify } from './notice.mjs';
 import { options } from './options.mjs';
 
 const OWN_TITLE = document.title;
+/** Identifies this page load. Safari computes the value anew for each read, and it moves while the device sleeps. */
+const LOAD = performance.timeOrigin;
 
 /** The app remembers each entry's location by this number, until the page is loaded again. */
 let entry = 0;
@@ -51,7 +53,7 @@ function write(method, fragment) {
   const address = Object.assign(new URL(location.href), { hash: withAssignment(fragment) }).href;
   if (method === 'replaceState' && address === location.href && ownEntry(history.state) === entry) return;
   try {
-    history[method]({ load: performance.timeOrigin, entry }, '', address);
+    history[method]({ load: LOAD, entry }, '', address);
   } catch {
     // A sandbox denies this, but Share still has the link.
   }
@@ -62,7 +64,7 @@ function write(method, fragment) {
  * @param {{ load?: number, entry?: number } | null} state
  */
 function ownEntry(state) {
-  return state?.load === performance.timeOrigin ? state.entry : undefined;
+  return state?.load === LOAD ? state.entry : undefined;
 }
 
 export function watchHistory() {

@@ -1,16 +1,10 @@
 //! Keeps the link to the current view up to date in every frame.
 
-use std::cell::{Cell, RefCell};
-
 use bevy::prelude::*;
 use switchyard_cluster3d::camera::Orbit;
 use switchyard_controls::intent::Tab;
 use switchyard_controls::location::Workspace;
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::RunSource;
-use switchyard_engine::what_if::Question;
-use switchyard_lessons::lab::Session;
-use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
+use switchyard_link::{Camera, Display, Files, Link, Origin, report};
 use switchyard_model::Price;
 
 use super::Share;

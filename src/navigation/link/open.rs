@@ -18,7 +18,7 @@ use crate::features::present::Presenter;
 use crate::features::script::Scripting;
 use crate::navigation;
 use crate::platform::browser::{Browser, Command};
-use crate::state::link::{Arrival, Opener, OpenerState, Request, address, refusal, shown};
+use crate::state::link::{Arrival, Opener, OpenerState, Request, address, refusal};
 use crate::state::modes::{LinkState, SwitchState};
 use crate::state::page::{Navigator, Page};
 use crate::state::redraw::RedrawState;
@@ -59,7 +59,7 @@ impl LinkTargets<'_, '_> {
             address::mark_stale();
         }
         let has_builder = what_if.is_some();
-        self.planning.take_link(what_if);
+        self.planning.take_link(what_if.or_else(|| request.question.clone()));
         self.commands.queue(move |world: &mut World| {
             navigation::follow_run(world);
             world.resource_mut::<Page>().options.take_link(&display);
@@ -95,7 +95,7 @@ impl LinkTargets<'_, '_> {
             }
             return arrival;
         }
-        if keeps_run {
+        if keeps_run || link.page.is_some() {
             let page = link.page.filter(|_| self.page.options.controls == Controls::Full);
             [Navigate::ShowBuilder(false), Navigate::ShowReplayCheck(false), Navigate::ShowPage(page)]
                 .into_iter()

@@ -161,6 +161,8 @@ pub(crate) enum Command<'a> {
     /// Moves a hero's pins to positions given as JSON.
     PlacePins(&'a str),
     Copy(&'a str),
+    /// Like `Copy`, for a control that says by itself that it has copied.
+    CopyQuietly(&'a str),
 
     /// Sets the fragment in the address bar.
     SetAddress(&'a str),

@@ -5,7 +5,10 @@ use switchyard_link::Link;
 use switchyard_view::host::Refusal;
 
 use super::{Arrival, Request, RunLink, shown};
-use crate::platform::browser::{Browser, Command};
+use crate::platform::browser::{Browser, Command, Saved};
+
+/// The name under which the tab keeps the run behind a page such as Scenes, whose address leaves it out.
+pub(crate) const COVERED_RUN_KEY: &str = "covered";
 
 #[derive(Default)]
 pub(crate) enum OpenerState {
@@ -45,6 +48,14 @@ impl Opener {
             && let Err(problem) = opener.open(&fragment)
         {
             opener.fail(problem);
+        }
+        if let OpenerState::Requested(request) = &mut opener.state
+            && request.keeps_run
+            && let Some(saved) =
+                Some(browser.saved_place(Saved::Tab, COVERED_RUN_KEY)).filter(|saved| !saved.is_empty())
+            && let Ok(run) = Link::read_for_page(&saved)
+        {
+            (*request.link, request.keeps_run) = (Link { page: request.link.page, ..run }, false);
         }
         if let OpenerState::Requested(request) = &mut opener.state
             && !request.keeps_run

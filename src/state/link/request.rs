@@ -2,6 +2,7 @@
 
 use switchyard_actions::camera::Camera;
 use switchyard_controls::location::Location;
+use switchyard_engine::what_if::Question;
 use switchyard_link::{Base, Link, LinkError};
 use switchyard_view::host::Refusal;
 
@@ -17,6 +18,8 @@ pub(crate) struct Request {
     pub(crate) is_private: bool,
     /// An earlier location, which replaces the link's own, and its camera if the visitor had moved that by hand.
     pub(crate) returns_to: Option<(Location, Option<Camera>)>,
+    /// The question that was in that location's form.
+    pub(crate) question: Option<Question>,
     pub(crate) arrival: Arrival,
 }
 
@@ -63,6 +66,7 @@ impl Request {
             has_dropped_demand: false,
             is_private: false,
             returns_to: None,
+            question: None,
             arrival: Arrival::default(),
         }
     }

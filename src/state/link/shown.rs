@@ -2,14 +2,11 @@
 
 use bevy::prelude::*;
 use std::cell::{Cell, RefCell};
-use switchyard_controls::intent::Tab;
-use switchyard_controls::location::Workspace;
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::Question;
 use switchyard_lessons::lab::Session;
-use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
-use switchyard_model::Price;
+use switchyard_link::{Base, Files, Link, Origin, Writer, report};
 
 use crate::platform::browser::{Browser, Command};
 

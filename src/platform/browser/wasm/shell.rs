@@ -69,7 +69,7 @@ extern "C" {
     pub(super) fn save_as_png(name: &str, svg: &str);
     #[wasm_bindgen(js_name = scene)]
     pub(super) fn save_canvas(name: &str, part: &[f32]);
-    pub(super) fn copy(text: &str);
+    pub(super) fn copy(text: &str, confirms: bool);
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "classroom"])]
@@ -111,7 +111,7 @@ extern "C" {
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "stored"])]
 extern "C" {
-    pub(super) fn store(bytes: &JsValue) -> u32;
+    pub(crate) fn store(bytes: &JsValue) -> u32;
     pub(super) fn release(id: u32);
 }
 

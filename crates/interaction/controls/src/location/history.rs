@@ -8,7 +8,7 @@ pub enum HistoryChange {
     Replace,
 }
 
-/// Each new screen gets an entry. So does zooming in or selecting, so that Back undoes it. Choosing another object at the
+/// Each new screen gets an entry. So does zooming in, selecting or opening Details, so that Back undoes it. Choosing another object at the
 /// same level doesn't, because Back would then take many presses to get anywhere.
 pub fn history_change(before: &Location, after: &Location) -> HistoryChange {
     if before.is_same_screen(after) && after.depth() <= before.depth() {
@@ -44,7 +44,7 @@ impl Location {
     fn depth(&self) -> usize {
         // The forecast selects a job by itself.
         let has_selection = self.selected().is_some() && self.tool != Some(Tool::Forecast);
-        let levels = [self.zoom().is_some(), has_selection, self.entry().is_some()];
+        let levels = [self.zoom().is_some(), has_selection, self.entry().is_some(), self.details().is_some()];
         levels.into_iter().filter(|is_open| *is_open && self.follows_focus()).count()
     }
 }
