@@ -1,7 +1,7 @@
 // What the page offers on `window`; docs/compatibility.md says what the functions do.
 
 interface Window {
-  /** The exports of src/platform/web/. Undefined until the app has started. */
+  /** The exports of src/host/. Undefined until the app has started. */
   wasmBindings: {
     switchyard_open_file(name: string, bytes: Uint8Array): void;
     switchyard_act(intent: string): string | undefined;

@@ -42,6 +42,20 @@ jobs:
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask test
 
+  # This job has never run.
+  safari:
+    runs-on: macos-15
+    continue-on-error: true
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install --no-self-update
+      - run: cargo xtask build
+      - run: sudo safaridriver --enable
+      - run: node tests/browser/tools/safari.mjs
+
   check:
     strategy:
       fail-fast: false

@@ -28,7 +28,8 @@ export const CHECKS = [
   ['Startup', startup],
   ['Simulation', digest],
   ...Object.entries(SCENES).map(([name, title]) => /** @type {Check} */ ([title, (yard) => scene(yard, name)])),
-  ['Recovery from a lost context', recovery],
+  ['Highest and lowest quality', qualities],
+  ['Recovery from a simulated loss of the context', recovery],
 ];
 
 export function describeDevice() {
@@ -70,6 +71,20 @@ async function scene(yard, name) {
   const rate = await frameRate(() => nextScene(yard, () => {}), MEASURE_MS);
   const [verdict, picture] = await nextScene(yard, inspect);
   return [verdict === 'PASS' && rate.fps < SMOOTH_FPS ? 'SLOW' : verdict, `${rate.text}; ${picture}`];
+}
+
+/** Shows whether lowering the quality helps on this device. @param {Yard} yard @returns {Promise<Result>} */
+async function qualities(yard) {
+  await yard.setState('v=1&scene=cluster');
+  await yard.play();
+  const [app, rates] = [appOf(yard), /** @type {string[]} */ ([])];
+  const before = Reflect.get(app, 'switchyardQuality');
+  for (const level of [4, 0]) {
+    Reflect.set(app, 'switchyardQuality', level);
+    rates.push((await frameRate(() => nextScene(yard, () => {}), MEASURE_MS)).text);
+  }
+  Reflect.set(app, 'switchyardQuality', before);
+  return ['PASS', `highest ${rates[0]}; lowest ${rates[1]}`];
 }
 
 /** @param {Yard} yard @returns {Promise<Result>} */

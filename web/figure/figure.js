@@ -55,7 +55,6 @@ function tick(now) {
 }
 
 watchWords((selector) => { for (const figure of figures) figure.highlight(selector); });
-document.fonts.addEventListener('loadingdone', () => { for (const figure of figures) figure.measure(); });
 reducedMotion.addEventListener('change', () => { if (reducedMotion.matches) for (const figure of figures) figure.setPlaying(false); });
 
 export class Figure {
@@ -71,6 +70,8 @@ export class Figure {
   });
   #card = html('div', { class: 'card loading', role: 'group' });
   #probe = html('div', { class: 'probe' });
+  /** Its size changes when the host's font arrives. Safari has no event for that. */
+  #fontSample = html('span', { class: 'font-sample', 'aria-hidden': 'true' }, 'Pending');
   #dimming = new CSSStyleSheet();
   #observers = [
     new IntersectionObserver((entries) => { if (entries.some((entry) => entry.isIntersecting)) this.#approach(); }, { rootMargin: '100%' }),
@@ -112,7 +113,7 @@ export class Figure {
     this.#showStatus = showStatus;
     const root = section.attachShadow({ mode: 'open' });
     root.adoptedStyleSheets = [style, this.#dimming];
-    root.append(html('div', { class: 'scaled' }, this.#card), this.#probe);
+    root.append(html('div', { class: 'scaled' }, this.#card), this.#probe, this.#fontSample);
     this.#probe.ontransitionend = () => this.#recolor();
     shareKeys(root);
   }
@@ -123,7 +124,7 @@ export class Figure {
     if (!figures.has(this)) {
       figures.add(this);
       for (const observer of this.#observers) observer.observe(this.#host);
-      this.#resizing.observe(this.#drawing.element);
+      for (const part of [this.#drawing.element, this.#fontSample]) this.#resizing.observe(part);
     }
     this.#site = site.replace(/\/$/, '/index.html');
     this.#card.classList.toggle('dark', theme === 'dark');

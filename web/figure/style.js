@@ -58,6 +58,7 @@ b { color: var(--ink-text) }
 .stage > svg { position: absolute; width: 100%; height: 100%; overflow: visible; fill: none; stroke-linecap: round; stroke-linejoin: round }
 ${paints}
 ${texts}
+.font-sample { position: absolute; visibility: hidden; }
 /* Its transition reports each change of a color variable. */
 .probe { position: absolute; transition: text-shadow 1ms !important; text-shadow: ${ROLES.map((role) => `0 0 var(--switchyard-${role}, transparent)`)} }
 text { paint-order: stroke; white-space: pre }

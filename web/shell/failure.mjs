@@ -1,10 +1,11 @@
 // The page that says what went wrong: no WebGL2, a lost context, a panic, a start that failed.
 // The first failure counts; what follows from it goes into the report.
 
+import { copyText } from './clipboard.mjs';
 import { element, find } from './elements.mjs';
 import { hasOpenedFiles } from './files.mjs';
 import { keepRun } from './kept.mjs';
-import { composeReport, copyText } from './report.mjs';
+import { composeReport } from './report.mjs';
 import { build } from './site.mjs';
 
 /** @type {Record<string, { title: string, advice: string }>} */
@@ -53,7 +54,7 @@ export function fail(kind, detail) {
   const hadFocus = document.hasFocus();
   element('stage').inert = true;
   // A modal would stay on top of this page.
-  for (const dialog of element('stage').querySelectorAll('dialog')) dialog.remove();
+  for (const dialog of element('stage').querySelectorAll('dialog')) dialog.close();
   // A page that frames this one keeps its focus.
   if (window.top === window || hadFocus) element('reload').focus({ preventScroll: true });
 }

@@ -18,19 +18,6 @@ export function composeReport(kind, details) {
   return lines.filter((line) => line !== '').join('\n');
 }
 
-/**
- * True if the clipboard took it; a browser may deny that to a framed or insecure page.
- * @param {string} text
- */
-export async function copyText(text) {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 function version() {
   return document.querySelector('meta[name="version"]')?.getAttribute('content');
 }

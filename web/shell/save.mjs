@@ -1,8 +1,8 @@
 // Hands files and text to the visitor: downloads and the clipboard.
 
+import { copyText } from './clipboard.mjs';
 import { find } from './elements.mjs';
 import { notify } from './notice.mjs';
-import { copyText } from './report.mjs';
 import { paintText } from './text/paint.mjs';
 
 /** A browser may ask where to save before it reads the file. */
@@ -67,7 +67,8 @@ export function scene(name, [left, top, width, height]) {
   downloadCanvas(name, canvas);
 }
 
-/** @param {string} text */
-export async function copy(text) {
-  notify((await copyText(text)) ? 'Copied.' : 'The browser blocked access to the clipboard, so nothing was copied.');
+/** @param {string} text @param {boolean} confirms whether to say that it has worked */
+export async function copy(text, confirms = true) {
+  if (!(await copyText(text))) notify('The browser blocked access to the clipboard, so nothing was copied.');
+  else if (confirms) notify('Copied.');
 }

@@ -7,7 +7,7 @@ import { isInSight } from './sight.mjs';
 
 /** The longest edges of the canvas and of the scene, as in `crates/page/cluster3d/src/render/webgl/gl.rs`. */
 const [MAX_CANVAS_EDGE, MAX_SCENE_EDGE] = [6144, 3840];
-/** The page asks for a lost context once a second while it is in view. After this many times, it offers to reload. */
+/** After this many seconds in view without a context, the page offers to reload. `restoreContext()` only works after a simulated loss. */
 const RESTORE_ATTEMPTS = 10;
 
 /** @type {WebGL2RenderingContext | null | undefined} */

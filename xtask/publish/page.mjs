@@ -91,7 +91,7 @@ async function addHero(files, site, compressor) {
 async function styleSheet(html, files) {
   const css = [...html.matchAll(/<style>(.*?)<\/style>/gs)].map(([, rules]) => rules).join('\n')
     .replace(/url\(fonts\/(.*?)\)/g, (_, font) => `url(${posix.basename(addAsset(files, font, take(files, `fonts/${font}`)))})`);
-  return (await transform(css, { loader: 'css', minifyWhitespace: true })).code;
+  return (await transform(css, { loader: 'css', minifyWhitespace: true, target: ['chrome123', 'firefox128', 'safari17.6'] })).code;
 }
 
 /** @param {string} html @param {URL} [address] */

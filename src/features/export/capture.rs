@@ -13,11 +13,10 @@ use serde::Deserialize;
 use switchyard_actions::thing::Thing;
 use switchyard_sim::Command as Action;
 use switchyard_view::embed::Controls;
-use switchyard_view::options::ViewOptions;
 
 use crate::app::Painting;
+use crate::driver::Simulation;
 use crate::driver::capture::{Capture, SETTLING_FRAMES, Settings};
-use crate::driver::{ClipReplay, Simulation};
 use crate::features::baseline::Baseline;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::frames::request_frames;

@@ -6,7 +6,6 @@ use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_cluster3d::camera::FreeRect;
 use switchyard_controls::intent::{ExportIntent, File};
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_panels::Theme;
 use switchyard_panels::export::export_ui;
@@ -102,10 +101,8 @@ fn handle_intents(
             _ => {}
         }
     }
-    if dialog.export.take_if(|_| !page.layers().export).is_some() {
-        if dialog.was_playing {
-            simulation.playback.set_playing(true);
-        }
+    if dialog.export.take_if(|_| !page.layers().export).is_some() && dialog.was_playing {
+        simulation.playback.set_playing(true);
     }
 }
 

@@ -3,6 +3,5 @@
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod webgl;
 
-use bevy::prelude::*;
 pub(crate) use switchyard_cluster3d::render::Picture;
-pub(crate) use switchyard_cluster3d::render::quality::{self, SLOW_FRAME_SECS};
+pub(crate) use switchyard_cluster3d::render::quality::{self};

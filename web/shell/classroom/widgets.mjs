@@ -1,11 +1,11 @@
 // The dialog, the bar and the fields that the classroom's tools are made of.
 
+import { copyText } from '../clipboard.mjs';
 import { element } from '../elements.mjs';
 import { make } from '../make.mjs';
 import { notify } from '../notice.mjs';
 import { options } from '../options.mjs';
 import { linkTo, publicAddressField } from '../public-address.mjs';
-import { copyText } from '../report.mjs';
 import { file } from '../save.mjs';
 
 /** Some mail and chat programs cut longer addresses. */

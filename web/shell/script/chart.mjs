@@ -82,5 +82,6 @@ function layOut() {
   if (result) draw(bars, { histogram: [result.histogram.width, result.histogram.counts, result.job] });
 }
 
-new ResizeObserver(() => requestAnimationFrame(layOut)).observe(chart);
-document.fonts.addEventListener('loadingdone', layOut);
+// The legend's words change their size when the font arrives. Safari has no event for that.
+const sizes = new ResizeObserver(() => requestAnimationFrame(layOut));
+for (const part of [chart, ...legend]) sizes.observe(part);

@@ -1,7 +1,7 @@
 // The controls that both halves of the Share dialog use.
 
+import { copyText } from '../clipboard.mjs';
 import { make } from '../make.mjs';
-import { copyText } from '../report.mjs';
 
 /**
  * A row of radio buttons, with the first one chosen.

@@ -1,8 +1,13 @@
 // The behavior of fields and buttons that a description can't express. See crates/page/panels/src/html/.
-import { copyText } from '../report.mjs';
+import { watchCopyButtons } from '../clipboard.mjs';
+import { pickFile, pickFolder } from '../files.mjs';
+import { openManual } from '../link.mjs';
 import { copy } from '../save.mjs';
 import { showShortcutSetting, toggleShortcuts } from '../shortcuts.mjs';
 import { forgetHeight } from './rooms.mjs';
+
+/** These only work within the click, so they don't wait for the app. */
+const OPENERS = new Map([['files', pickFile], ['folder', pickFolder], ['manual', openManual]]);
 
 /**
  * Call this when an attribute has been added or changed.
@@ -39,18 +44,17 @@ function showAppValue(node) {
 
 /** @param {HTMLElement} controls */
 export function watchWidgets(controls) {
+  watchCopyButtons();
   controls.addEventListener('focusout', ({ target }) => showAppValue(target));
   // A short value is usually replaced, not edited.
   controls.addEventListener('focusin', ({ target }) => isControlled(target) && !('wide' in target.dataset) && target.select());
   controls.addEventListener('click', ({ target }) => {
-    if (!(target instanceof HTMLElement)) return;
+    if (!(target instanceof Element)) return;
     const id = target.closest('[data-focuses]')?.getAttribute('data-focuses');
     if (id) document.getElementById(id)?.focus();
     const command = target.closest('[data-copies]')?.getAttribute('data-copies');
-    if (command) copy(command);
-    // This button says by itself that it has copied.
-    const quiet = target.closest('[data-copies-quietly]')?.getAttribute('data-copies-quietly');
-    if (quiet) copyText(quiet);
+    if (command) copy(command, !target.closest('[data-confirms-itself]'));
+    OPENERS.get(target.closest('[data-opens-in-click]')?.getAttribute('data-opens-in-click') ?? '')?.();
     const setting = target.closest('[data-toggles-shortcuts]');
     if (setting) toggleShortcuts(setting);
   });

@@ -24,7 +24,12 @@ pub(crate) fn copy_ui(ui: &Ui, rect: Rect, page: &PageView, view: &TabView) {
     let is_copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
     let button =
         Control::icon_only("Copy table", if is_copied { Icon::Check } else { Icon::Copy }, Look::Quiet);
-    if button.show(ui, id, rect).explained("Copy this view's tables, to paste into a spreadsheet").clicked() {
+    if button
+        .show(ui, id, rect)
+        .explained("Copy this view's tables, to paste into a spreadsheet")
+        .will_copy()
+        .clicked()
+    {
         ui.copy_text(tab_separated(&tables()));
         ui.data_mut(|data| data.insert_temp(id, now));
     }

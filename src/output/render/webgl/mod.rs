@@ -15,8 +15,9 @@ use web_sys::HtmlCanvasElement;
 use self::first_picture::{Painted, is_due};
 use self::panels::PanelPainter;
 use self::texture_copies::TextureCopies;
+use super::Picture;
 use super::quality::{Governor, Quality};
-use super::{Painting, Picture};
+use crate::app::Painting;
 use crate::driver::FrameCost;
 use crate::driver::capture::Capture;
 use crate::features::split::{Split, on_canvas};
@@ -32,8 +33,6 @@ struct Painters {
     context_number: u32,
     textures: TextureCopies,
     governor: Governor,
-    /// The level that a test or a benchmark has asked for.
-    pinned: Option<Quality>,
 }
 
 pub(crate) fn plugin(app: &mut App) {
@@ -53,12 +52,14 @@ pub(crate) fn plugin(app: &mut App) {
 fn open() -> Result<Painters, (&'static str, String)> {
     let gl = open_canvas("switchyard-canvas").map_err(|why| ("no-webgl2", why))?;
     let renderers = renderers(&gl).map_err(|why| ("start", why))?;
-    let level = js_sys::Reflect::get(&js_sys::global(), &"switchyardQuality".into())
-        .ok()
-        .and_then(|level| level.as_f64());
-    let pinned = level.and_then(|level| Quality::ALL.get(level as usize).copied());
     let context_number = surface::context_number();
-    Ok(Painters { gl, renderers, context_number, textures: default(), governor: default(), pinned })
+    Ok(Painters { gl, renderers, context_number, textures: default(), governor: default() })
+}
+
+/// The level that a test, a benchmark or the device check has asked for.
+fn pinned_quality() -> Option<Quality> {
+    let level = js_sys::Reflect::get(&js_sys::global(), &"switchyardQuality".into()).ok()?.as_f64()?;
+    Quality::ALL.get(level as usize).copied()
 }
 
 fn renderers(gl: &Gl) -> Result<Option<(ScenePainter, PanelPainter)>, String> {
@@ -95,7 +96,7 @@ fn paint(
     window: Single<&Window>,
     mut panels: Query<(&mut EguiRenderOutput, &EguiOutput)>,
 ) {
-    let Painters { gl, renderers, textures, governor, pinned, .. } = painters.into_inner();
+    let Painters { gl, renderers, textures, governor, .. } = painters.into_inner();
     for (mut output, _) in &mut panels {
         textures.update(&mut output.textures_delta);
         if renderers.is_none() {
@@ -104,7 +105,7 @@ fn paint(
     }
     let Some((scene, panel_painter)) = renderers else { return };
     // A still picture has no frame rate to keep up.
-    let quality = pinned.unwrap_or_else(|| {
+    let quality = pinned_quality().unwrap_or_else(|| {
         if redraw.is_moving && capture.is_none() {
             governor.count(time.delta_secs_f64(), cost.elapsed_secs());
             governor.quality

@@ -3,6 +3,7 @@
 use egui::Rect;
 use egui::accesskit::{Action, Node, Role, Toggled};
 
+use super::WILL_COPY;
 use super::table::Cell;
 
 /// An element of the page as a screen reader gets it.
@@ -55,6 +56,7 @@ impl Item {
         let is_stop = node.supports_action(Action::Focus) && !node.is_disabled();
         item.set("tabindex", if is_stop { Some("0") } else { is_control.then_some("-1") });
         item.set("aria-autocomplete", node.auto_complete().map(|_| "inline"));
+        item.set(WILL_COPY, (node.class_name() == Some(WILL_COPY)).then_some(""));
         item.set_value(node);
         item.cell = Cell::of(node);
         Some(item)

@@ -17,6 +17,8 @@ use switchyard_controls::keymap::key_of;
 pub use item::Item;
 pub use tree::regions;
 
+const WILL_COPY: &str = "data-will-copy";
+
 /// Adds to a widget's AccessKit node. The closures run while egui's context is locked and must not use it.
 pub trait Accessible: Sized {
     fn with_node(self, edit: impl FnOnce(&mut Node)) -> Self;
@@ -62,6 +64,11 @@ pub trait Accessible: Sized {
             node.set_row_index(row + 1);
             node.set_column_index(column);
         })
+    }
+
+    /// Marks a control that writes to the clipboard, so that `web/shell/clipboard.mjs` can begin that within the click.
+    fn will_copy(self) -> Self {
+        self.with_node(|node| node.set_class_name(WILL_COPY))
     }
 
     /// Sets the keyboard shortcut, if the intent has one.

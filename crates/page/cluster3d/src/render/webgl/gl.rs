@@ -1,6 +1,8 @@
 //! A minimal wrapper around the browser's graphics context.
 
-use bevy::prelude::UVec2;
+use std::cell::Cell;
+
+use bevy::prelude::{UVec2, Vec2};
 use web_sys::wasm_bindgen::JsCast as _;
 use web_sys::{HtmlCanvasElement, WebGl2RenderingContext as Context, WebGlBuffer, WebGlProgram, WebGlShader};
 
@@ -20,7 +22,7 @@ fn shrunk_to(size: UVec2, max_edge: u32) -> UVec2 {
 pub struct Gl {
     pub context: Context,
     canvas: HtmlCanvasElement,
-    max_edge: u32,
+    max_edge: Cell<u32>,
 }
 
 impl Field {
@@ -41,7 +43,11 @@ impl Gl {
         let supported =
             context.get_parameter(Context::MAX_RENDERBUFFER_SIZE).ok().and_then(|edge| edge.as_f64());
         let max_edge = supported.map_or(MAX_SCENE_EDGE, |edge| MAX_CANVAS_EDGE.min(edge as u32));
-        Self { canvas: context.canvas().unwrap_or_default().unchecked_into(), context, max_edge }
+        Self {
+            canvas: context.canvas().unwrap_or_default().unchecked_into(),
+            context,
+            max_edge: max_edge.into(),
+        }
     }
 
     /// The size at which to draw a 3D picture that would ideally have this size.
@@ -56,10 +62,21 @@ impl Gl {
 
     /// Resizes the canvas to the window, within reason, and returns its size.
     pub fn fit(&self, window: UVec2) -> UVec2 {
-        let size = shrunk_to(window, self.max_edge);
+        let size = shrunk_to(window, self.max_edge.get());
         if self.size() != size {
             self.canvas.set_width(size.x);
             self.canvas.set_height(size.y);
+            // A browser may allocate less than it was asked for, which would crop the picture.
+            let allocated = Vec2::new(
+                self.context.drawing_buffer_width() as f32,
+                self.context.drawing_buffer_height() as f32,
+            );
+            let share = (allocated / size.as_vec2()).min_element();
+            let edge = (share * size.max_element() as f32) as u32;
+            if (1..size.max_element()).contains(&edge) && !self.context.is_context_lost() {
+                self.max_edge.set(edge);
+                return self.fit(window);
+            }
         }
         size
     }
