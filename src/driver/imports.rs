@@ -15,6 +15,7 @@ use switchyard_engine::sizes::FIRST_SEED;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::{LateStart, World as SimWorld};
+use switchyard_view::export::Export;
 use switchyard_view::import::FileList;
 use switchyard_workload::demand::Demand;
 
@@ -26,7 +27,6 @@ use crate::platform::clock::Instant;
 use crate::platform::frames::request_frames;
 use crate::state::messages::{DroppedLab, IntentMessage, Notice};
 use crate::state::redraw::RedrawState;
-use switchyard_view::export::Export;
 
 /// Bounds on the work per frame, in seconds. The budget is half of the previous frame's duration.
 const BUDGET_SECS: (f64, f64) = (0.012, 0.05);

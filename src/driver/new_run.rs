@@ -259,7 +259,7 @@ pub(super) fn catching_up(
     (next.opened_at, next.is_scenario_file) = (current.opened_at, current.is_scenario_file);
     next.playback.set_end(playback.end());
     next.playback.set_playing(playback.is_playing() && playback.stop_at().is_none());
-    next.go_to(playback.destination().unwrap_or(world.now()));
+    next.go_to(playback.seek_target().unwrap_or(world.now()));
     next.catches_up_to = next.playback.goal();
     next.in_scene_of(current)
 }

@@ -29,7 +29,7 @@ impl Simulation {
             .swap
             .as_ref()
             .map(|swap| swap.at)
-            .filter(|at| self.playback.is_playing() && self.playback.hurries_to() == Some(*at));
+            .filter(|at| self.playback.is_playing() && self.playback.fast_forward_target() == Some(*at));
         catching_up.unwrap_or(self.world().now())
     }
 

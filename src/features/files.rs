@@ -12,7 +12,7 @@ use switchyard_inputs::input_file::base_name;
 use switchyard_view::import::{Preview, PreviewCluster};
 use switchyard_view::scenes::files::FilesScene;
 
-use crate::app::AppSystems;
+use crate::app::{AppSystems, InputSource};
 use crate::driver::{Reading, Simulation, offer_file};
 use crate::features::hero::Hero;
 use crate::features::labs::fetch;
@@ -49,7 +49,7 @@ pub(crate) struct Files {
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Files::default());
     app.add_systems(Update, update.in_set(AppSystems::Gather).run_if(not(resource_exists::<Hero>)));
-    app.add_systems(Update, load_sample.in_set(AppSystems::ApplyIntents));
+    app.add_systems(Update, load_sample.in_set(InputSource::Scripts));
 }
 
 /// Adds the sample to Your files, once it has arrived.

@@ -11,7 +11,7 @@ use switchyard_view::announce::Topic;
 use switchyard_view::captions::Caption;
 use switchyard_view::present::{DEMONSTRATIONS, Demonstration, PresentView, Slides};
 
-use crate::app::{AppSystems, BeforeSimulate, InputSource, Lessons};
+use crate::app::{BeforeSimulate, InputSource, Lessons};
 use crate::driver::Simulation;
 use crate::features::Routed;
 use crate::features::labs::Labs;

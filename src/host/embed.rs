@@ -4,7 +4,6 @@ use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_cluster3d::shapes::ReducedMotion;
 use switchyard_panels::{Theme, take_overflows};
-use switchyard_view::embed::Surroundings;
 
 use crate::app::{BeforeSimulate, InputSource, PageVisible};
 use crate::driver::Simulation;
@@ -71,7 +70,7 @@ fn hold_autoplay(
     let holds = around.0.framed && around.0.reduced_motion;
     *was_asked = (requests.read().count() > 0 || *was_asked) && holds;
     let (playback, now) = (&simulation.playback, simulation.world().now());
-    let hurries = playback.hurries_to().is_some_and(|at| at > now || playback.stop_at() == Some(at));
+    let hurries = playback.fast_forward_target().is_some_and(|at| at > now || playback.stop_at() == Some(at));
     if holds && !*was_asked && !hurries {
         simulation.playback.pause();
     }

@@ -127,7 +127,7 @@ fn take_intents(
     }
     let playback = &mut simulation.playback;
     stop_at.into_iter().for_each(|at| playback.set_stop(at));
-    seek.into_iter().for_each(|at| playback.hurry_only_to(at));
+    seek.into_iter().for_each(|at| playback.set_fast_forward(at));
 }
 
 #[derive(Serialize)]

@@ -102,7 +102,7 @@ fn tell(
 ) {
     let (world, playback) = (public_world(&simulation), &simulation.playback);
     let is_under_way = *link_state == LinkState::Opening || playback.goal().is_some();
-    let seeking = is_under_way || playback.is_playing() && playback.hurries_to().is_some();
+    let seeking = is_under_way || playback.is_playing() && playback.fast_forward_target().is_some();
     let mut jumped = host.steady_run != Some(simulation.run_id) || host.answer == Some(Due::OnArrival);
     // Unlike captions, the host receives events during `RunTo`, since it needs the event that ends it.
     jumped |= jumps.read().filter(|jump| !matches!(jump, TimeJump::RunTo | TimeJump::Undo)).count() > 0;

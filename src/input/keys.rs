@@ -9,7 +9,6 @@ use bevy_window::WindowFocused;
 use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, PresentIntent};
 use switchyard_controls::keymap::{Key, intent_of, key_of};
-use switchyard_controls::location::Layers;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::stepping::{Direction, step_node, step_part};
 
@@ -17,7 +16,7 @@ use crate::app::InputSource;
 use crate::platform::gui::EguiContext;
 use crate::state::display::InputCapture;
 use crate::state::messages::IntentMessage;
-use crate::state::page::{Page, has_dialog};
+use crate::state::page::Page;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);

@@ -2,7 +2,6 @@
 
 use bevy::prelude::*;
 use switchyard_actions::resolve::Act;
-use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::{ImportIntent, JobIntent};
 use switchyard_controls::keymap::key_for_command;
 use switchyard_controls::location::Navigate;

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_cluster3d::camera::{Aiming, FreeRect, LookAt, Orbit, Projection};
+use switchyard_cluster3d::camera::{Aiming, Orbit};
 use switchyard_cluster3d::cues::Cues;
 use switchyard_controls::intent::Intent;
 

@@ -7,17 +7,12 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::json;
-use switchyard_controls::intent::Intent;
 use switchyard_panels::html::{PageHtml, take_html};
 use switchyard_panels::system_text::SystemText;
 
-use crate::app::InputSource;
 use crate::output::accessibility::{Mirrored, Mirroring, to_json};
 use crate::platform::browser::{Browser, Command};
-use crate::platform::frames::request_frames;
 use crate::platform::gui::{EguiContext, EguiPostUpdateSet};
-use crate::state::messages::IntentMessage;
-use crate::state::redraw::RedrawState;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, use_system_fonts);

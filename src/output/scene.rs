@@ -8,8 +8,7 @@ use switchyard_cluster3d::layout::pick::Bounds;
 use switchyard_cluster3d::palette::MaterialId;
 use switchyard_cluster3d::shapes;
 use switchyard_cluster3d::shapes::{
-    Animating, CachedZone, CurrentScene, Drawing, Flights, Hovered, Outline, ReducedMotion, Ringed, Selected,
-    Sliding, StallWave, outlines, show_outlines,
+    Animating, CachedZone, CurrentScene, Drawing, Outline, StallWave, outlines, show_outlines,
 };
 use switchyard_view::captions::{Caption, Topic, subject_bounds};
 

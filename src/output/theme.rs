@@ -7,7 +7,6 @@ use switchyard_panels::{Theme, UiColors};
 use crate::app::AppSystems;
 use crate::driver::capture::Capture;
 use crate::features::hero::Hero;
-use crate::platform::browser::{Browser, Command};
 use crate::state::display::{HostSurface, Look};
 
 pub(crate) fn plugin(app: &mut App) {

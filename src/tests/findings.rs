@@ -78,4 +78,10 @@ fn a_what_if_answer_opens_with_its_change_on_the_right() {
     app.act([Intent::ClusterBuilder(ClusterBuilderIntent::SideBySide)]);
     assert_eq!(sides(&mut app), ["current", "current with nodes=3"]);
     assert!(!app.page().has_builder());
+
+    let question = |app: &TestApp| app.state()["planner"]["question"].clone();
+    app.settle();
+    assert!(app.go(true));
+    assert!(app.page().has_builder());
+    assert_eq!(question(&app), "nodes=3");
 }

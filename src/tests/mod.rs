@@ -16,6 +16,8 @@ mod navigation;
 mod navigation_laws;
 mod random_actions;
 mod recorded;
+#[path = "../../crates/page/panels/tests/panels/harness/rooms.rs"]
+mod rooms;
 mod scenes;
 mod scripts;
 mod touch;
@@ -46,6 +48,8 @@ const MAX_FRAMES: u32 = 500;
 struct TestApp {
     app: App,
     browser: Arc<FakeBrowser>,
+    /// The layout that was last reported.
+    rooms: String,
 }
 
 impl TestApp {
@@ -71,13 +75,30 @@ impl TestApp {
         app.add_plugins(crate::app::plugin);
         // This has to come after the plugins, which insert the wall clock.
         app.insert_resource(TimeUpdateStrategy::ManualDuration(FRAME));
-        TestApp { app, browser }
+        TestApp { app, browser, rooms: String::new() }
     }
 
     fn frame(&mut self) {
         // The app publishes its state only while a script keeps asking for it.
         switchyard_state();
         self.app.update();
+        self.lay_out();
+    }
+
+    fn lay_out(&mut self) {
+        let world = self.app.world_mut();
+        let size = world.query::<&bevy_window::Window>().single(world).unwrap().size();
+        let contents = self.browser.contents();
+        let has = |name: &str| {
+            contents.blocks.values().any(|block| block["region"]["attributes"]["data-room"] == name)
+        };
+        let rooms = rooms::rooms(egui::vec2(size.x, size.y), &has).into_iter();
+        let rooms = rooms.map(|(name, room)| (name, [room.left(), room.top(), room.right(), room.bottom()]));
+        let json = serde_json::to_string(&Vec::from_iter(rooms)).unwrap();
+        if self.rooms != json {
+            assert!(crate::input::html::switchyard_html("rooms", "", &json));
+            self.rooms = json;
+        }
     }
 
     /// Sends these intents and runs one frame.
@@ -121,8 +142,8 @@ impl TestApp {
         for _ in 0..MAX_FRAMES {
             (0..3).for_each(|_| self.frame());
             let (state, Simulation { playback, imports, .. }) = (self.state(), self.simulation());
-            let is_seeking =
-                playback.goal().is_some() || playback.is_playing() && playback.hurries_to().is_some();
+            let is_seeking = playback.goal().is_some()
+                || playback.is_playing() && playback.fast_forward_target().is_some();
             if state["opening"] == false
                 && state["lab"]["ready"] != false
                 && !is_seeking
@@ -162,11 +183,24 @@ impl TestApp {
     }
 }
 
-/// Runs a test with another app, such as the one after a reload.
+/// Runs a test with another app.
 fn in_new_tab<T: Send>(address: &str, test: impl FnOnce(&mut TestApp) -> T + Send) -> T {
+    let browser = FakeBrowser::default();
+    browser.contents().address = address.to_owned();
+    in_browser(browser, test)
+}
+
+/// Runs a test with the app that a reload would start.
+fn after_reload<T: Send>(app: &TestApp, test: impl FnOnce(&mut TestApp) -> T + Send) -> T {
+    app.browser.fire_timeouts();
+    let (browser, before) = (FakeBrowser::default(), app.browser.contents());
+    browser.contents().address.clone_from(&before.address);
+    browser.contents().tab_storage.clone_from(&before.tab_storage);
+    in_browser(browser, test)
+}
+
+fn in_browser<T: Send>(browser: FakeBrowser, test: impl FnOnce(&mut TestApp) -> T + Send) -> T {
     let visit = || {
-        let browser = FakeBrowser::default();
-        browser.contents().address = address.to_owned();
         let mut app = TestApp::in_browser(browser);
         app.settle();
         test(&mut app)

@@ -34,7 +34,7 @@ pub(super) fn advance(
     let (began, playback) = (Instant::now(), &simulation.playback);
     // A machine that draws slowly would otherwise take minutes to finish the day.
     let share = (time.delta() / 4).clamp(BUDGET, IN_HASTE);
-    let budget = if playback.destination().is_some() { IN_HASTE } else { share };
+    let budget = if playback.seek_target().is_some() { IN_HASTE } else { share };
     let actions = simulation.timeline().course();
     outlook.0.take_if(|(_, outlook)| !outlook.fits(newest, &actions));
     let (_, outlook) = outlook.0.get_or_insert_with(|| {

@@ -33,7 +33,7 @@ impl Default for SceneSlot {
 
 impl Simulation {
     pub(crate) fn as_run(&self) -> Run<'_> {
-        let goal = self.playback.destination();
+        let goal = self.playback.seek_target();
         Run {
             number: self.run_id,
             scene: self.scene(),

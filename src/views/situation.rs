@@ -12,8 +12,8 @@ use bevy::prelude::*;
 use switchyard_actions::switch::UsualLoad;
 use switchyard_controls::scenes::Scene;
 use switchyard_model::{Price, SimTime};
-use switchyard_view::captions::{Caption, describe, scenario_caption};
-use switchyard_view::scenes::{Run, SceneView};
+use switchyard_view::captions::{describe, scenario_caption};
+use switchyard_view::scenes::Run;
 use switchyard_view::situation::{Context, Situation};
 
 use crate::driver::Simulation;

@@ -24,7 +24,7 @@ const TOGGLE = /^(Kill .$|Cut the link)/;
 function hastyStudent(visited) {
   const { page } = visited;
   const click = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true }).dblclick({ delay: 40 });
-  const sees = (/** @type {string} */ text) => page.locator('dialog, #bars').getByText(text).first().waitFor();
+  const sees = (/** @type {string} */ text) => page.locator('body > dialog, #bars').getByText(text).first().waitFor();
   /** Waits for a step, and reloads there. @param {string} lab @param {string} step */
   async function reloadAt(lab, step) {
     await reach(visited, lab, step);
@@ -159,7 +159,7 @@ test('a frame warns about Safari, and a damaged attempt continues from its last 
     prepare: (page) => page.addInitScript((items) => Object.assign(localStorage, items), { [key]: JSON.stringify(work) }),
   });
   const visited = await host.embedded();
-  const dialog = visited.frame.locator('dialog');
+  const dialog = visited.frame.locator('body > dialog');
   for (const text of ['erase the work in this frame', 'can’t be replayed', 'Your score: 1 of 2']) await dialog.getByText(text).first().waitFor();
   await Promise.all([host.page.waitForEvent('download'), dialog.getByText('Download a backup', { exact: true }).click()]);
   for (const name of ['Back', 'Continue: Backfill']) await dialog.getByRole('button', { name, exact: true }).click();

@@ -132,7 +132,7 @@ test('with mouse and keys', async (t) => {
     await keyboard.press('g');
     await figure.untilText(/Start the lab/);
     await keyboard.press('Escape');
-    await figure.untilText(/Kill the leader/);
+    await figure.untilText(/Kill leader/);
     assert.equal(await focusOfHost(figure), 'iframe');
     await keyboard.press('Escape');
     await frame.waitForFunction(() => !document.hasFocus());

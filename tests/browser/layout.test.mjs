@@ -31,12 +31,12 @@ const isTime = ({ name }) => name.startsWith('Time ');
 async function parts(visited) {
   await visited.text();
   // The Scene region describes the picture to screen readers, and none of that is painted.
-  const painted = visited.page.locator('#controls > :not([aria-label="Scene"]) :is(button, input, a, h2, p):not([data-clipped])');
+  const painted = visited.page.locator('#controls .region:not([aria-label="Scene"]) :is(button, input, a, h2, p):not([data-clipped])');
   const mirrored = await painted.evaluateAll((all) => all.flatMap((part) => {
     const { left, top, right, bottom } = part.getBoundingClientRect();
-    const region = part.closest('#controls > *')?.ariaLabel ?? '';
+    const region = part.closest('#controls .region')?.ariaLabel ?? '';
     // A view in Details scrolls. Rows that aren't wholly in sight are left out.
-    const end = part.closest('[role=group]')?.closest('[aria-label="Details"]')?.getBoundingClientRect().bottom ?? bottom;
+    const end = part.closest('[role=group]')?.closest('[aria-label="Details"]')?.querySelector('[data-room]')?.getBoundingClientRect().bottom ?? bottom;
     if (bottom > end) return [];
     // A link may follow a paragraph on its last line, so that line is checked by itself.
     const last = part.matches('p') && [...part.getClientRects()].slice(1).pop();
@@ -79,7 +79,7 @@ function collisions(all, width, height) {
 async function untilBarFits(visited, width, height) {
   for (const end = Date.now() + TIMEOUT_MS; ;) {
     await visited.text();
-    const { right, bottom } = await visited.page.locator('#controls > [aria-label="Actions"]').evaluate((bar) => bar.getBoundingClientRect().toJSON());
+    const { right, bottom } = await visited.page.locator('#controls .region[aria-label="Actions"]').evaluate((bar) => bar.getBoundingClientRect().toJSON());
     if (Math.hypot(right - width, bottom - height) <= ROUNDING) return;
     assert.ok(Date.now() < end, `the action bar ends at ${right}, ${bottom}`);
   }

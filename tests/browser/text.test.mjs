@@ -48,7 +48,7 @@ test('captions and terminal output can be selected, found and copied, and so can
 
   await visited.act({ enter: 'sacct' });
   await visited.fill('Command line', 'help\n');
-  const scrolled = () => page.locator('[data-block="terminal"]').evaluate((block) => block.scrollTop);
+  const scrolled = () => page.locator('.output-room').evaluate((block) => block.scrollTop);
   const end = await scrolled();
   await page.keyboard.press('PageUp');
   assert.ok(await scrolled() < end, 'Page Up scrolls the output');
@@ -87,7 +87,7 @@ test('a sentence stays translated while its numbers change', async (t) => {
     const region = { id: '1', role: 'region', name: 'Test', box: [0, 0, 300, 100], attributes: {}, children: [] };
     return ['Wait: 9 of 20 min', 'Wait: 10 of 20 min', 'Wait: 11.5 of 21 min', 'Done in 21 min'].map((text) => {
       const content = { tag: 'p.sample', attributes: [], text, children: [] };
-      window.switchyardShell.text.show(JSON.stringify({ scale: 1, names: ['sample'], changed: [{ name: 'sample', key: '', box: region.box, holes: [], content, region }] }));
+      window.switchyardShell.text.show(JSON.stringify({ scale: 1, arrangement: [], names: ['sample'], changed: [{ name: 'sample', key: '', content, region }] }));
       const shown = document.querySelector('.sample')?.textContent;
       // Like Chrome, wrap each new text in a font element.
       for (const element of document.querySelectorAll(':is(.sample, .sample *):not(font, [translate="no"])')) {

@@ -1,4 +1,4 @@
-// What the app asks of its surroundings (src/platform/web/embed.rs): options, the visitor's preferences, and ways out of a frame.
+// What the app asks of its surroundings (src/host/embed.rs): options, the visitor's preferences, and ways out of a frame.
 
 import { element } from './elements.mjs';
 import { shareGestures, shareWheel } from './gestures.mjs';

@@ -1,4 +1,4 @@
-// Derives the colors of the scene, the panels and the HTML from the `colors` option. src/platform/web/host_colors.rs is the app's side.
+// Derives the colors of the scene, the panels and the HTML from the `colors` option. src/host/host_colors.rs is the app's side.
 
 import { BLACK, contrast, fromHex, isDark, mix, rackTint, readable, resolve, toHex, toNumber, WHITE } from '../figure/color.js';
 import { PALETTE } from '../figure/style.js';

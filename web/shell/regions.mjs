@@ -14,6 +14,8 @@ const TRAILING = new Set(['diagram text', 'terminal']);
 const controls = element('controls');
 const layout = find('#controls > .layout', HTMLElement);
 const slots = [...layout.querySelectorAll('[data-slot]')].map((slot) => ({ slot, fixed: [...slot.children] }));
+/** These move into a modal dialog, which would otherwise cover and silence them. */
+const messages = [element('live'), element('notice')];
 /** @type {Record<'html' | 'painted', Part[]>} */
 const parts = { html: [], painted: [] };
 /** @type {Map<string, HTMLElement>} */
@@ -30,9 +32,12 @@ export function fillRegions(source, latest) {
   // Only the HTML knows a region's slot, and it is never out of date.
   const regions = [...new Map([...all, ...parts.html].map(({ region }) => [region.id, region])).values()].sort((a, b) => rank(a) - rank(b));
   const hasModal = regions.some((region) => 'aria-modal' in region.attributes);
+  const modal = regions.find(({ attributes }) => attributes['data-top-layer'] === 'true' && 'aria-modal' in attributes);
+  if (!modal) document.body.append(...messages.filter((message) => message.parentNode !== document.body));
   containers = new Map(regions.map((region) => {
     const container = containerOf(region, hasModal);
-    setChildren(container, all.filter((part) => part.region.id === region.id).map(({ node }) => node));
+    const nodes = all.filter((part) => part.region.id === region.id).map(({ node }) => node);
+    setChildren(container, region === modal ? [...nodes, ...messages] : nodes);
     return [region.id, container];
   }));
   const at = (/** @type {string | null} */ place) => regions.filter((region) => placeOf(region) === place).flatMap(({ id }) => containers.get(id) ?? []);
@@ -62,15 +67,18 @@ function containerOf({ id, role, name, attributes, box: [left, top, width, heigh
  * @param {boolean} isModal
  */
 function open(dialog, isModal) {
-  if (!(dialog instanceof HTMLDialogElement) || dialog.open) return;
+  if (!(dialog instanceof HTMLDialogElement) || dialog.open || element('stage').inert) return;
   // A modal takes the focus, which a frame must not take from its host.
   if (isModal && document.hasFocus()) {
     dialog.showModal();
     dialog.focus({ preventScroll: true });
   }
   dialog.open = true;
-  // The app closes it, by the control that has `data-closes`.
-  dialog.oncancel = (event) => event.preventDefault();
+  // This is Android's Back. The app has to close the dialog, or it would show it again.
+  dialog.oncancel = (event) => {
+    event.preventDefault();
+    dialog.querySelector('[data-closes]')?.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
+  };
 }
 
 /** A slot's name. Dialogs are before the layout, and the scene's labels after it. @param {Item} region */

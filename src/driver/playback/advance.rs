@@ -68,7 +68,7 @@ pub(crate) fn advance(
     }
     // While the scene is hidden, advance only to finish a seek.
     if (!seen.0 || page.holds_run())
-        && simulation.playback.hurries_to().is_none_or(|at| at <= simulation.world().now())
+        && simulation.playback.fast_forward_target().is_none_or(|at| at <= simulation.world().now())
     {
         return;
     }
@@ -80,11 +80,12 @@ pub(crate) fn advance(
     let before = line.world().now();
     let until = playback.target(line.world(), real_secs);
     // Replay a link's actions with the slow motion that the sender saw. Labs request it explicitly.
-    let fault = next_fault(line)
-        .filter(|at| *at <= until && *is_linked && playback.hurries_to().is_none() && !page.is_in_lesson());
+    let fault = next_fault(line).filter(|at| {
+        *at <= until && *is_linked && playback.fast_forward_target().is_none() && !page.is_in_lesson()
+    });
     let until = fault.unwrap_or(until);
     let speed = playback.pace;
-    let budget = share * cost.budget(playback.hurries_to().is_some());
+    let budget = share * cost.budget(playback.fast_forward_target().is_some());
     let began = Instant::now();
     // Slow motion follows the wall clock, and has too few events to need a budget.
     let slice = match playback.limits.slow_motion() {

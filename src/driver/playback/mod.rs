@@ -1,4 +1,4 @@
-//! The clock: whether the run plays, how fast, and where it is going. Only this module changes any of that.
+//! The clock: whether the run plays, how fast, and where it is going. Other modules ask for changes through its methods.
 
 mod advance;
 mod limits;
@@ -116,17 +116,17 @@ impl Playback {
     }
 
     /// Where any seek is going.
-    pub(crate) fn destination(&self) -> Option<SimTime> {
+    pub(crate) fn seek_target(&self) -> Option<SimTime> {
         self.seek.map(|(Seek::Hurry(at) | Seek::Jump(at) | Seek::Scrub(at))| at)
     }
 
     /// The destination of a seek that proceeds even while paused.
     pub(crate) fn goal(&self) -> Option<SimTime> {
-        self.destination().filter(|_| self.hurries_to().is_none())
+        self.seek_target().filter(|_| self.fast_forward_target().is_none())
     }
 
     /// The destination of a fast-forward.
-    pub(crate) const fn hurries_to(&self) -> Option<SimTime> {
+    pub(crate) const fn fast_forward_target(&self) -> Option<SimTime> {
         if let Some(Seek::Hurry(at)) = self.seek { Some(at) } else { None }
     }
 
@@ -151,13 +151,13 @@ impl Playback {
 
     /// Plays at the requested speed, and pauses at `until`.
     pub(crate) fn play_until(&mut self, until: SimTime) {
-        self.hurry_only_to(None);
+        self.set_fast_forward(None);
         (self.is_playing, self.stop_at) = (true, Some(until));
     }
 
     /// Pauses, and forgets where playback was going.
     pub(crate) fn halt(&mut self) {
-        self.hurry_only_to(None);
+        self.set_fast_forward(None);
         (self.is_playing, self.stop_at) = (false, None);
     }
 
@@ -190,7 +190,7 @@ impl Playback {
     }
 
     /// Starts or cancels a fast-forward, and changes nothing else.
-    pub(crate) fn hurry_only_to(&mut self, at: Option<SimTime>) {
+    pub(crate) fn set_fast_forward(&mut self, at: Option<SimTime>) {
         self.seek = at.map(Seek::Hurry).or(self.seek.filter(|_| self.goal().is_some()));
     }
 
@@ -226,7 +226,7 @@ impl Playback {
         self.limits.replace(|limit| matches!(limit, SpeedLimit::Election(_)), slow.map(SpeedLimit::Election));
     }
 
-    /// Gives a period a speed of its own, or ends the one that has.
+    /// Sets or clears the period that plays at its own speed.
     pub(super) fn pace_wait(&mut self, wait: Option<(Range<SimTime>, f64)>) {
         let wait = wait.map(|(period, speed)| SpeedLimit::Wait { period, speed });
         self.limits.replace(|limit| matches!(limit, SpeedLimit::Wait { .. }), wait);
@@ -259,7 +259,7 @@ impl Playback {
     fn target(&mut self, world: &World, wall_secs: f64) -> SimTime {
         let now = world.now();
         self.seek.take_if(|seek| matches!(*seek, Seek::Hurry(at) if at <= now));
-        let hurry = self.hurries_to();
+        let hurry = self.fast_forward_target();
         let slow = self.limits.slow_motion().filter(|_| hurry.is_none());
         let until = if let Some((until, pace)) = slow.and_then(|slow| slow.advance(world, wall_secs)) {
             self.pace = pace;

@@ -72,6 +72,11 @@ struct Outputs<'w> {
 }
 
 impl Comparison {
+    /// Whether the run that is starting will be replaced by its two sides.
+    pub(crate) const fn is_about_to_play(&self) -> bool {
+        self.upcoming.is_some() || !self.to_send.is_empty()
+    }
+
     pub(crate) fn view(&self) -> Arc<CompareView> {
         Arc::clone(&self.view)
     }

@@ -11,7 +11,7 @@ use switchyard_actions::operations::chain::Chain;
 use switchyard_cluster3d::camera::FreeRect;
 use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_panels::access::{Item, regions};
-use switchyard_view::announce::{Topic, describe_scene};
+use switchyard_view::announce::describe_scene;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
@@ -97,7 +97,10 @@ fn publish(
     mirrored.at_secs = time.elapsed_secs_f64();
     mirrored.passes_due = mirrored.passes_due.saturating_sub(1);
     let mut regions = regions(ctx, &update);
-    regions.extend((!simulation.is_covered()).then(|| scene(&simulation, &observed, &current.0.chain, free)));
+    regions.extend(
+        (!simulation.is_covered())
+            .then(|| scene(&simulation, &observed, &current.0.chain, ctx.content_rect(), free)),
+    );
     let controls = json!({
         "focus": update.focus.0.to_string(),
         "clicked": mirrored.clicked.take().map(|id| id.value().to_string()),
@@ -106,9 +109,9 @@ fn publish(
     browser.run(Command::ShowControls(&controls.to_string()));
 }
 
-fn scene(simulation: &Simulation, observed: &Observed, chain: &Chain, free: Rect) -> Item {
+fn scene(simulation: &Simulation, observed: &Observed, chain: &Chain, page: egui::Rect, free: Rect) -> Item {
     let rect = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
-    let mut scene = Item::scene(rect);
+    let mut scene = Item::scene(page);
     let lines =
         observed.situation.as_ref().map(|now| describe_scene(simulation.world(), now)).unwrap_or_default();
     let services = (!chain.services.is_empty()).then(|| chain.description());

@@ -13,7 +13,7 @@ use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::words::side_name;
 use switchyard_cluster3d::camera::{FreeRect, Orbit, Projection};
 use switchyard_cluster3d::shapes::CurrentScene;
-use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, blank_ui, draw_digits, pen_ui};
+use switchyard_panels::{PageUi, PenView, SetUp, Stage, blank_ui, draw_digits, pen_ui};
 use switchyard_sim::Endpoint;
 use switchyard_view::clues::CluePlaces;
 use switchyard_view::embed::Controls;
@@ -27,6 +27,7 @@ use crate::features::script::Scripting;
 use crate::features::split::{Split, on_canvas};
 use crate::features::terminal::Terminal;
 use crate::output::labels::Drawn;
+use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::state::display::{CurrentPage, CurrentSurroundings, InputCapture, Look, OnPage, PanelIntents};
 use crate::state::messages::IntentMessage;
@@ -37,11 +38,23 @@ pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(PanelIntents::default()).add_plugins(full_page::plugin);
     app.add_systems(Update, send_intents.in_set(InputSource::Panels));
     app.add_systems(Update, capture_input.before(AppSystems::Input));
-    app.add_systems(EguiPrimaryContextPass, draw.in_set(Drawing));
+    app.add_systems(EguiPrimaryContextPass, (draw.in_set(Drawing), forward_copies.after(Drawing)));
 }
 
 pub(crate) fn send_intents(mut intents: ResMut<PanelIntents>, mut out: MessageWriter<IntentMessage>) {
     out.write_batch(intents.0.drain(..).map(IntentMessage));
+}
+
+/// The shell writes to the clipboard instead of bevy_egui, because it has begun that within the click.
+fn forward_copies(mut contexts: EguiContexts, browser: Res<Browser>) -> Result {
+    contexts.ctx_mut()?.output_mut(|output| {
+        output.commands.retain(|command| {
+            let egui::OutputCommand::CopyText(text) = command else { return true };
+            browser.run(Command::CopyQuietly(text));
+            false
+        });
+    });
+    Ok(())
 }
 
 /// Determines which of this frame's input the panels capture. It uses current pointer and touch positions,

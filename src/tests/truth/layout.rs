@@ -1,6 +1,6 @@
 //! Checks what a frame shows: no text is clipped or overlaps other text or a control, and nothing covers a replica or a dead node.
 //!
-//! HTML has no layout here, so this uses the places of its cells. `tests/browser/cells.test.mjs` checks that their text fits.
+//! HTML has no layout here, so this only knows the labels on the scene. `tests/browser/text-fits.test.mjs` checks the rest.
 
 use bevy_window::Window;
 use egui::{Rect, Shape, pos2, vec2};
@@ -25,7 +25,7 @@ const SIZES: [(f32, f32); 4] = [(1_280.0, 720.0), (390.0, 844.0), (640.0, 480.0)
 /// The bounds of a glyph include its antialiased edge.
 const TOLERANCE: f32 = 1.5;
 
-/// A line of painted text, or a cell with text.
+/// A line of painted text, or a label with text.
 struct Line {
     text: String,
     rect: Rect,
@@ -52,22 +52,18 @@ fn overlap(a: Rect, b: Rect) -> bool {
     a.intersect(b).size().min_elem() > TOLERANCE
 }
 
-/// The cells of a block of HTML, each with whether it is a button.
-fn cells(block: &Value) -> Vec<(Line, bool)> {
-    let [left, top, width, height] = [0, 1, 2, 3].map(|edge| block["box"][edge].as_f64().unwrap() as f32);
-    let clip = Rect::from_min_size(pos2(left, top), vec2(width, height));
-    let cell = |cell: &Value| {
+/// The labels on the scene, each with whether it is a button.
+fn labels(block: &Value, clip: Rect) -> impl Iterator<Item = (Line, bool)> {
+    block["content"]["children"].as_array().unwrap().iter().map(move |label| {
         let attribute = |name: &str| {
-            cell["attributes"].as_array().unwrap().iter().find(|pair| pair[0] == name)?[1].as_str()
+            label["attributes"].as_array().unwrap().iter().find(|pair| pair[0] == name)?[1].as_str()
         };
         let [left, top, width, height] = ["--left", "--top", "--width", "--height"]
             .map(|name| attribute(name).unwrap().trim_end_matches("px").parse().unwrap());
         let rect = Rect::from_min_size(clip.min + vec2(left, top), vec2(width, height));
-        let text = format!("{} {}", cell["tag"], attribute("data-key").unwrap_or_default());
-        (Line { text, rect, clip }, cell["tag"].as_str().unwrap().starts_with("button"))
-    };
-    let content = Some(&block["content"]).filter(|content| content["tag"] == "div.cells");
-    content.into_iter().flat_map(|content| content["children"].as_array().unwrap()).map(cell).collect()
+        let text = format!("{} {}", label["tag"], attribute("data-key").unwrap_or_default());
+        (Line { text, rect, clip }, label["tag"].as_str().unwrap().starts_with("button"))
+    })
 }
 
 fn text_defects(lines: &[Line], controls: &[Rect]) -> Vec<String> {
@@ -137,10 +133,17 @@ impl Visit {
         for clipped in &output.shapes {
             collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut lines);
         }
-        for (cell, is_button) in self.app.browser.contents().blocks.values().flat_map(cells) {
-            if is_button { controls.push(cell.rect) } else { lines.push(cell) }
+        for (label, is_button) in self
+            .app
+            .browser
+            .contents()
+            .blocks
+            .get("scene")
+            .into_iter()
+            .flat_map(|scene| labels(scene, window))
+        {
+            if is_button { controls.push(label.rect) } else { lines.push(label) }
         }
-        assert!(!lines.is_empty() && !controls.is_empty());
         let mut defects = text_defects(&lines, &controls);
         defects.extend(self.covered_subjects(&controls));
         defects

@@ -6,14 +6,14 @@
 
 use egui::{Pos2, pos2};
 use switchyard_actions::operations::Failure;
+use switchyard_cluster3d::camera::Orbit;
+use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, JobIntent};
 use switchyard_controls::scenes::Scene;
 use switchyard_controls::scenes::nvl72::RackJob;
 use switchyard_sim::Command;
 
 use super::{FRAME, Visit};
-use switchyard_cluster3d::camera::Orbit;
-use switchyard_cluster3d::shapes::CurrentScene;
 
 const WORDS_PER_SECOND: f32 = 4.0;
 /// A label that returns sooner than this has blinked, in seconds.

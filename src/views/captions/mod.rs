@@ -141,7 +141,7 @@ fn notice_interruptions(
         has_leader: world.leader().is_some(),
     };
     let before = before.replace(now).unwrap_or(now);
-    let hurries = playback.hurries_to().is_some() && now.now != before.now;
+    let hurries = playback.fast_forward_target().is_some() && now.now != before.now;
     let jumped =
         seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now;
     let acted = asked && now.interventions != before.interventions;
@@ -189,13 +189,8 @@ fn narrate(
         Res<CurrentScene>,
         Res<Baseline>,
     ),
-    (page, shown, window, orbit, browser): (
-        Res<Page>,
-        Res<CurrentPage>,
-        Single<&Window>,
-        Res<Orbit>,
-        Res<Browser>,
-    ),
+    (page, shown, orbit): (Res<Page>, Res<CurrentPage>, Res<Orbit>),
+    (window, browser): (Single<&Window>, Res<Browser>),
     Features { labs, presenter, scripting, following, explanation, last_restart }: Features,
     (time, mut last, mut seeking): (Res<Time<Real>>, Local<f64>, Local<seeking::Seeking>),
     (mut captions, mut rings, mut redraw): (ResMut<Captions>, ResMut<Ringed>, ResMut<RedrawState>),
@@ -274,7 +269,8 @@ fn narrate(
         awaits_play: simulation.playback.awaits_play() && !playing,
         is_rewound: !simulation.timeline().is_live() && !observed.scene.is_precomputed,
     };
-    let mut wanted = choose(sources, viewer);
+    let mut wanted =
+        choose(sources, viewer, |caption| details.into_iter().for_each(|tab| tab.adjust_offers(caption)));
     captions.shows_log = details.is_some_and(|view| view.tab().parent() == Tab::Raft)
         && lab.is_none()
         && page.open_node().is_none()
@@ -283,9 +279,6 @@ fn narrate(
         && !orbit.is_pinned();
     if captions.shows_log {
         bring_replicas_forward(world, &mut wanted.focus);
-    }
-    if let Some(details) = details.filter(|_| controls != Controls::None) {
-        details.adjust_offers(&mut wanted);
     }
     wanted.focus.shows_gap |= captions.strip == Some(true);
     wanted.focus.hides_strip =
@@ -304,7 +297,7 @@ fn narrate(
         captions.read_by = Some(now + caption.reading_secs());
     }
     // Finding out how long a caption lasts takes some work, so that waits until the run plays from here.
-    let plays = playing && simulation.playback.destination().is_none();
+    let plays = playing && simulation.playback.seek_target().is_none();
     if let Some(read_by) = captions.read_by.take_if(|_| plays) {
         speed_requests
             .write(SpeedRequest::Read { lifetime: caption.lifetime, secs: (read_by - now).max(0.0) });
@@ -312,7 +305,11 @@ fn narrate(
     let is_story = page.options.captions() && caption.topic.is_announced();
     // A script's results and errors all have one topic.
     let is_news = is_new || caption.topic == Topic::Script;
-    if is_news && is_story && caption.title != before.title && simulation.playback.hurries_to().is_none() {
+    if is_news
+        && is_story
+        && caption.title != before.title
+        && simulation.playback.fast_forward_target().is_none()
+    {
         spoken.write(Announce(announce::Topic::Caption, caption.text()));
     }
     if (*caption != before || rings_changed) && !observed.is_changed() {

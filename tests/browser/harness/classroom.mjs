@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises';
 /** The classroom's dialogs in one tab or frame. @param {Visit} visited */
 export function user(visited) {
   const { page, frame } = visited;
-  const tools = frame.locator('dialog, #bars');
+  const tools = frame.locator('body > dialog, #bars');
   const click = (/** @type {string} */ name) => tools.getByRole('button', { name, exact: true }).click();
   return {
     click,

@@ -52,16 +52,7 @@ async function inspect({ hasDiagram, isFigure }) {
     app.switchyard_state();
     await window.nextFrame?.();
   }
-  // The browser only measures HTML when it paints, which it may not have done between these hurried frames.
-  for (let paint = 0; paint < 3 && isFigure && document.querySelector('[data-block="worksheet"][tabindex]'); paint += 1) {
-    await new Promise((resolve) => new ResizeObserver(resolve).observe(document.body));
-    for (let frame = 0; frame < 3; frame += 1) {
-      app.switchyard_control('reveal', '', '');
-      app.switchyard_state();
-      await window.nextFrame?.();
-    }
-  }
-  const regions = [...document.querySelectorAll('#controls > *')];
+  const regions = [...document.querySelectorAll('#controls .region')];
   /** @param {string} name */
   const region = (name) => regions.find((one) => one.ariaLabel === name);
   /** @type {(box: DOMRect | undefined, x: number, y: number) => boolean} */
@@ -69,13 +60,14 @@ async function inspect({ hasDiagram, isFigure }) {
   const problems = [];
   /** @type {import('./types.js').State['captions']} */
   const { subjects, notes } = JSON.parse(app.switchyard_state()).captions;
-  const covers = regions.filter((one) => !['Scene', 'Timeline'].includes(one.ariaLabel ?? ''));
+  const covers = regions.filter((one) => !one.matches('[aria-label="Scene"], [aria-label="Timeline"], [data-room="sides"], [data-room="clues"]'));
+  const scene = [...document.querySelectorAll('.small-scene, .scene-room')].map((room) => room.getBoundingClientRect()).reverse().find((room) => room.height > 0);
   // In a figure, the worksheet comes before the scene.
   for (const { text, rect } of isFigure ? [] : subjects) {
     const [x, y] = [(rect[0] + rect[2]) / 2, (rect[1] + rect[3]) / 2];
     const panel = covers.find((one) => contains(one.getBoundingClientRect(), x, y))?.ariaLabel;
     const note = notes.find(({ rect: [left, top, right, bottom] }) => contains(new DOMRect(left, top, right - left, bottom - top), x, y))?.text;
-    if (!contains(region('Scene')?.getBoundingClientRect(), x, y)) problems.push(`"${text}" is out of view, at ${rect.map(Math.round)}`);
+    if (!contains(scene, x, y)) problems.push(`"${text}" is out of view, at ${rect.map(Math.round)}`);
     else if (panel ?? note) problems.push(`"${text}" is covered by "${panel ?? note}"`);
     else if (!notes.some((one) => one.text === text)) problems.push(`"${text}" has no label`);
   }
@@ -95,7 +87,7 @@ async function inspect({ hasDiagram, isFigure }) {
  * @param {string} name
  */
 async function activate(name) {
-  const buttons = [...document.querySelectorAll('#controls > :not([inert]) button')];
+  const buttons = [...document.querySelectorAll('#controls .region:not([inert]) button')];
   const button = buttons.find((one) => (one.ariaLabel ?? one.textContent) === name);
   if (!(button instanceof HTMLElement)) throw new Error(`no button ${name} among: ${buttons.map((one) => one.textContent).join(' | ')}`);
   button.click();

@@ -61,6 +61,7 @@ function isolateClipboard() {
   let copied = '';
   if (!navigator.clipboard) return;
   navigator.clipboard.writeText = async (text) => { copied = text; };
+  navigator.clipboard.write = async ([item]) => { copied = await (await item.getType('text/plain')).text(); };
   navigator.clipboard.readText = async () => copied;
 }
 
@@ -503,7 +504,7 @@ export function defineLinesOf() {
 
 /** @param {string} [region] */
 function scope(region) {
-  return region ? `#controls [aria-label=${JSON.stringify(region)}]` : '#controls > :not([inert])';
+  return region ? `#controls [aria-label=${JSON.stringify(region)}]` : '#controls .region:not([inert])';
 }
 
 /**

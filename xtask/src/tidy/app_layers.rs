@@ -21,10 +21,11 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
             "add this folder to the layers in xtask/src/tidy/app_layers.rs",
         ));
     };
+    let is_top = file.path == format!("src/{folder}/mod.rs");
     for (number, line) in (1..).zip(file.text.lines()) {
         let code = line.split("//").next().unwrap_or(line);
-        // `crate::{a, b}` and `super::super::` would hide which folder is meant.
-        if code.contains("crate::{") || code.contains("super::super::") {
+        // `crate::{a, b}` and a relative path out of the folder would hide which folder is meant.
+        if code.contains("crate::{") || code.contains(if is_top { "super::" } else { "super::super::" }) {
             findings.push(Finding::new(file, number, "import from each folder by its own `crate::` path"));
         }
         for above in LAYERS[rank + 1..].iter().filter(|above| code.contains(&format!("crate::{above}"))) {
@@ -53,6 +54,7 @@ mod tests {
         assert_eq!(found("src/driver/run.rs", text), [2, 4]);
         assert_eq!(found("src/output/html.rs", text), [4]);
         assert_eq!(found("src/tests/mod.rs", text), [0; 0]);
+        assert_eq!(found("src/driver/mod.rs", "use super::output::Look;"), [1]);
         assert_eq!(found("src/other/mod.rs", ""), [0]);
     }
 }

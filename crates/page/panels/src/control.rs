@@ -20,7 +20,7 @@ use crate::widgets::{medium_font, strong_font, tooltip};
 const ICON: f32 = 14.0;
 const ICON_GAP: f32 = 8.0;
 const PADDING: f32 = 12.0;
-/// No text on the page is smaller.
+/// No painted text is smaller.
 pub(crate) const SMALLEST_TEXT: f32 = 14.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -89,7 +89,7 @@ impl SidesUi<'_> {
 
     fn show(&self, ctx: &Context, sides: Element) {
         Region::SeeThrough.show(ctx, "sides", Slot::Scene, |ui| {
-            html::show(ui, "sides", sides.set("data-zoomed", self.is_zoomed))
+            html::show(ui, "sides", sides.set("data-zoomed", self.is_zoomed));
         });
     }
 

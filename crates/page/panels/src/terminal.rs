@@ -187,7 +187,11 @@ pub(crate) fn shortcuts_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
     }
     let place = take_right(&mut ui.max_rect(), copy.width(ui));
     if !view.transcript.is_empty()
-        && copy.show(ui, ui.id().with("copy"), place).explained("Copy the terminal output").clicked()
+        && copy
+            .show(ui, ui.id().with("copy"), place)
+            .explained("Copy the terminal output")
+            .will_copy()
+            .clicked()
     {
         ui.copy_text(view.transcript.clone());
     }

@@ -86,8 +86,10 @@ pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut 
 pub(crate) fn copy_button(ui: &mut Ui, id: Id, label: &str, text: &str) -> Response {
     let now = ui.input(|input| input.time);
     let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
-    let button =
-        Control::new(if copied { "Copied" } else { label }, Look::Raised).size(SMALLEST_TEXT).add(ui);
+    let button = Control::new(if copied { "Copied" } else { label }, Look::Raised)
+        .size(SMALLEST_TEXT)
+        .add(ui)
+        .will_copy();
     if button.clicked() {
         ui.copy_text(text.to_owned());
         ui.data_mut(|data| data.insert_temp(id, now));

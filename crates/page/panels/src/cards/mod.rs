@@ -25,7 +25,7 @@ pub(crate) fn cards_ui(ctx: &Context, cards: &Cards, palette: Palette, slot: Slo
     let step = cards.step.as_ref().map(|card| step::card(card, color(card.color)));
     if node.is_some() || step.is_some() {
         Region::Clear.show(ctx, "cards", slot, |ui| {
-            html::show(ui, "cards", group("div.scene-cards", node).with(step))
+            html::show(ui, "cards", group("div.scene-cards", node).with(step));
         });
     }
 }

@@ -44,7 +44,9 @@ fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
             } else {
                 menu_choice(ui, &item.words, item.chosen)
             };
-            out.extend(response.clicked().then(|| Intent::Compare(item.intent.clone())));
+            let intent = Intent::Compare(item.intent.clone());
+            let response = if crate::html::copies(&intent) { response.will_copy() } else { response };
+            out.extend(response.clicked().then_some(intent));
             response
         });
         items.collect()

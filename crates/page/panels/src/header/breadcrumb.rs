@@ -8,6 +8,9 @@ use switchyard_view::embed::Controls;
 use crate::html::{Element, group, path, text};
 use crate::page::{LayoutKind, ONE_ROW, PageView};
 
+/// On a phone, a longer name leaves no room for ours.
+const LONGEST_BESIDE_WORDMARK: usize = 17;
+
 /// The logo, which leads to the first scene.
 pub(crate) fn home_link() -> Element {
     let tracks = [path("M0 8h9l4-5.8h11M9 8l4 5.8h11"), path("M9 8h15")];
@@ -27,7 +30,10 @@ pub(super) fn breadcrumb(ctx: &Context, view: &PageView) -> Element {
     // The levels up to this index become one link, which leads to the last of them.
     let folded =
         if is_tight && crumbs.len() > 2 + usize::from(width >= ONE_ROW) { crumbs.len() - 2 } else { 0 };
-    let has_wordmark = !is_tight || crumbs.len() <= usize::from(width >= 360.0);
+    let has_wordmark = !is_tight
+        || crumbs.len() <= 1
+            && (width >= ONE_ROW
+                || width >= 360.0 && crumbs.iter().all(|crumb| crumb.len() <= LONGEST_BESIDE_WORDMARK));
     let home = home_link().with(has_wordmark.then(|| text("b", "Switchyard").set("translate", "no")));
     let levels =
         crumbs.iter().enumerate().filter(|(index, _)| !(1..folded).contains(index)).map(|(index, crumb)| {

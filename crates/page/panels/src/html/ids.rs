@@ -1,4 +1,4 @@
-//! What tells the HTML controls and menus apart. Their labels can't, because those change, and two may be equal.
+//! The IDs of HTML controls and menus. Labels can't serve as IDs, because they change and can repeat.
 //!
 //! The browser knows an ID by its `Debug` form.
 

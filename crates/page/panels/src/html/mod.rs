@@ -19,6 +19,7 @@ mod workspace;
 use egui::{Context, Id, LayerId, Ui};
 
 pub(crate) use self::chart::{chart, hotspot, svg};
+pub(crate) use self::controls::copies;
 pub use self::element::Element;
 pub(crate) use self::element::{group, icon, path, picture, text, unseen};
 pub(crate) use self::ids::{ControlId, MenuId};

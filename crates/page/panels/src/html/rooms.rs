@@ -1,4 +1,4 @@
-//! The rectangles that the browser's layout has given to regions and pictures. `web/shell/text/rooms.mjs` reports them.
+//! A room is the rectangle that the browser's layout has given to a region or a picture. `web/shell/text/rooms.mjs` reports them.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ impl Element {
         self.set("data-room", name)
     }
 
-    /// Keeps this from getting lower again until `key` changes, so that the scene doesn't move with each sentence.
+    /// Keeps this from shrinking until `key` changes, so that the scene doesn't move with each sentence.
     pub(crate) fn keeps_height(self, key: Id) -> Self {
         self.set("data-keeps-height", key.value())
     }

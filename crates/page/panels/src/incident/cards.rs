@@ -60,7 +60,8 @@ impl Cards<'_> {
         }
         text("button.quiet", label)
             .sets(id, "")
-            .set("data-copies-quietly", format!("$ {}\n{}", card.command, card.output))
+            .set("data-copies", format!("$ {}\n{}", card.command, card.output))
+            .set("data-confirms-itself", "")
             .set("aria-label", format!("{label}: {}", card.title()))
     }
 

@@ -55,8 +55,7 @@ impl IncidentUi {
         html::arrange(ctx, "data-incident", if lab.chain.is_some() { "services" } else { "cluster" });
         Region::Clear.show(ctx, "evidence", Slot::Start, |ui| {
             // The scene is drawn all over the canvas, so everything but the picture has to cover it.
-            if let Some((picture, all)) = picture.zip(room(ctx, "main").map(|main| main.union(ui.max_rect())))
-            {
+            if let Some((picture, all)) = picture.zip(room(ctx, "middle")) {
                 for cover in [
                     all.with_max_x(picture.left()),
                     all.with_min_x(picture.right()),

@@ -138,7 +138,7 @@ fn tools(table: &JobTable) -> Element {
         .set("data-adds", "")
         .repeats();
     let has_room = table.rows.len() < JobTable::MOST_JOBS;
-    group("div.actions", has_room.then_some(add)).with([
+    group("div.table-actions", has_room.then_some(add)).with([
         text("span.muted", if has_room { "or paste rows" } else { "The table is full." })
             .set("data-key", "paste"),
         button("Undo", Intent::Undo).repeats(),

@@ -10,13 +10,13 @@ use super::PageView;
 use crate::html::{Slot, arrange};
 use crate::lab::{has_many_buttons, has_worksheet};
 
-/// Narrower pages are laid out for phones. All lengths are logical pixels.
+/// Narrower pages are laid out for phones. All lengths are logical pixels, and the style sheets repeat these widths.
 pub const MIDDLE: f32 = 700.0;
 /// From this width on, the metrics and Details are beside the scene.
 const WIDE: f32 = 1_100.0;
 /// From this width on, playback and actions fit in one row.
 pub(crate) const ONE_ROW: f32 = 600.0;
-/// A page that is lower than this has a thin header, and only one row of actions.
+/// A page that is shorter than this has a thin header, and only one row of actions.
 const LOW: f32 = 560.0;
 /// From this height on, a wide page lists Your changes beside the scene.
 const LARGE_COLUMN: f32 = 628.0;
@@ -66,7 +66,7 @@ pub(crate) enum ActionsPlace {
 pub(crate) enum DiagramPlace {
     OverScene,
     /// The scene moves to the top of the side column.
-    OverSmallScene,
+    WithThumbnail,
     BesideScene,
     BelowScene,
 }
@@ -189,7 +189,7 @@ impl Layout {
             }
             LayoutKind::Phone => DiagramPlace::OverScene,
             _ if keeps_racks && self.page.y >= LOW => DiagramPlace::BelowScene,
-            _ if has_small_scene => DiagramPlace::OverSmallScene,
+            _ if has_small_scene => DiagramPlace::WithThumbnail,
             _ => DiagramPlace::OverScene,
         })
     }
@@ -201,7 +201,7 @@ impl Layout {
         if self.has_details || self.worksheet.is_some() {
             (self.has_details && !is_covered && view.scene.table.is_none()).then_some(below)
         } else if self.diagram.is_some() && self.kind == LayoutKind::Desktop && !is_diagram_wide(view) {
-            Some(MetricsPlace::Column { is_large: self.diagram != Some(DiagramPlace::OverSmallScene) })
+            Some(MetricsPlace::Column { is_large: self.diagram != Some(DiagramPlace::WithThumbnail) })
         } else if self.controls == Controls::None || is_covered {
             None
         } else if self.is_beside {

@@ -75,7 +75,7 @@ impl Parts<'_> {
         let &Parts { ctx, view, layout, .. } = self;
         let (lab, mut is_animated) = (view.lab.as_ref(), false);
         if let Some(place) = layout.diagram {
-            let is_over = matches!(place, DiagramPlace::OverScene | DiagramPlace::OverSmallScene);
+            let is_over = matches!(place, DiagramPlace::OverScene | DiagramPlace::WithThumbnail);
             Region::Backdrop.show(ctx, "diagram", if is_over { Slot::Scene } else { Slot::Stage }, |ui| {
                 if let Some(board) = lab.and_then(|lab| lab.board.as_ref()) {
                     board_ui(ui, board);

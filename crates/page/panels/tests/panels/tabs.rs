@@ -125,7 +125,9 @@ fn a_chart_shows_the_values_under_the_pointer_and_a_click_goes_to_that_time() {
     let pos = page.get_by_label("How long do jobs wait?").rect().left_center() + egui::vec2(255.0, 140.0);
     page.hover_at(pos);
     page.run_steps(6);
-    page.get_by_label_contains("\nmean wait: ");
+    let mut placed = page.state().blocks.iter().flat_map(|block| &block.content.children);
+    let tooltip = placed.find(|element| element.tag == "div.tooltip").unwrap();
+    assert!(tooltip.children[0].text.contains("\nmean wait: "));
     page.drag_at(pos);
     page.drop_at(pos);
     page.run_steps(3);

@@ -8,14 +8,14 @@ use crate::embed::Controls;
 /// The candidates, from the most important to the least.
 #[derive(Clone, Debug, Default)]
 pub struct CaptionSources {
-    /// That of Your files, whose cards say what the notices about them would.
+    /// The caption of Your files. It replaces notices, because the cards there say the same.
     pub files: Option<Caption>,
     /// The reply to the visitor's last request.
     pub notice: Option<Caption>,
     pub seek: Option<Caption>,
     pub explanation: Option<Caption>,
     pub slide: Option<Caption>,
-    /// That of the replay that follows a script's job.
+    /// The caption of the replay that follows a script's job.
     pub replay: Option<Caption>,
     pub challenge: Option<Caption>,
     pub lab_step: Option<Caption>,
@@ -45,7 +45,8 @@ pub struct Viewer {
     pub is_rewound: bool,
 }
 
-pub fn choose(sources: CaptionSources, viewer: Viewer) -> Caption {
+/// `trim` removes the buttons that another part of the page already has.
+pub fn choose(sources: CaptionSources, viewer: Viewer, trim: impl FnOnce(&mut Caption)) -> Caption {
     if let Some(files) = sources.files {
         return files;
     }
@@ -81,6 +82,7 @@ pub fn choose(sources: CaptionSources, viewer: Viewer) -> Caption {
             caption.focus.notes.retain(|note| !matches!(note.anchor, Anchor::Entry(..)));
         }
     }
+    trim(&mut caption);
     adjust_offers(&mut caption, viewer, is_in_lab);
     caption
 }
@@ -133,6 +135,10 @@ mod tests {
         Viewer { controls: Controls::Full, wants_words: true, ..Viewer::default() }
     }
 
+    fn chosen(sources: CaptionSources, viewer: Viewer) -> Caption {
+        choose(sources, viewer, |_| {})
+    }
+
     fn titled(title: &str) -> Option<Caption> {
         Some(Caption::of_notice(title))
     }
@@ -144,7 +150,7 @@ mod tests {
     #[test]
     fn each_source_takes_over_from_the_less_important_ones() {
         let mut sources = sources();
-        let mut titles = vec![choose(sources.clone(), viewer()).title];
+        let mut titles = vec![chosen(sources.clone(), viewer()).title];
         let additions: [fn(&mut CaptionSources); 5] = [
             |sources| sources.selection = titled("selection"),
             |sources| sources.lab_step = titled("step"),
@@ -154,14 +160,14 @@ mod tests {
         ];
         for add in additions {
             add(&mut sources);
-            titles.push(choose(sources.clone(), viewer()).title);
+            titles.push(chosen(sources.clone(), viewer()).title);
         }
         assert_eq!(titles, ["story", "selection", "step", "slide", "notice", "files"]);
     }
 
     #[test]
     fn without_words_the_story_keeps_its_buttons() {
-        let caption = choose(sources(), Viewer { wants_words: false, ..viewer() });
+        let caption = chosen(sources(), Viewer { wants_words: false, ..viewer() });
         assert_eq!((caption.title.as_str(), labels(&caption)), ("headline", vec!["Undo"]));
     }
 
@@ -171,8 +177,8 @@ mod tests {
             CaptionSources { notice: titled("notice"), ..sources() },
             Viewer { is_rewound: true, ..viewer() },
         );
-        assert_eq!(labels(&choose(sources.clone(), rewound)), ["Undo", "Return to the present"]);
-        assert!(choose(sources.clone(), Viewer { controls: Controls::None, ..rewound }).offers.is_empty());
-        assert!(choose(CaptionSources { lab_step: titled("step"), ..sources }, rewound).offers.is_empty());
+        assert_eq!(labels(&chosen(sources.clone(), rewound)), ["Undo", "Return to the present"]);
+        assert!(chosen(sources.clone(), Viewer { controls: Controls::None, ..rewound }).offers.is_empty());
+        assert!(chosen(CaptionSources { lab_step: titled("step"), ..sources }, rewound).offers.is_empty());
     }
 }

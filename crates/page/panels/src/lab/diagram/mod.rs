@@ -67,7 +67,7 @@ fn add(painting: &mut Painting<'_>, rect: Rect, view: &DiagramView, out: &mut Ou
         DiagramView::Gpus(view) => gpus::draw(&mut canvas, view),
         DiagramView::Queues(Some(_)) => {}
         DiagramView::Queues(None) => {
-            canvas.note(canvas.bounds, Align::Center, "There are no queues to show.")
+            canvas.note(canvas.bounds, Align::Center, "There are no queues to show.");
         }
         DiagramView::Replicas(view) => raft::draw(&mut canvas, view),
         DiagramView::Shares(view) => shares::draw(&mut canvas, view),

@@ -1,6 +1,8 @@
 //! A test harness that draws the whole page without a browser and records the intents that it sends.
 #![allow(dead_code)]
 
+mod rooms;
+
 use egui::{Rect, vec2};
 use egui_kittest::Harness;
 use switchyard_actions::accounts::Accounts;
@@ -13,8 +15,8 @@ use switchyard_controls::intent::{Intent, LaneOf, Tab};
 use switchyard_controls::location::{Facts, Location, Navigate, transition};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimDuration;
-use switchyard_panels::html::{Block, Element, take_blocks};
-use switchyard_panels::{Drawn, Outbox, PageUi, PageView, SetUp, Stage, TabView, Theme};
+use switchyard_panels::html::{Block, Element, set_rooms, take_html};
+use switchyard_panels::{Outbox, PageUi, PageView, SetUp, Stage, TabView, Theme};
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_terminal::Session;
 use switchyard_view::action_bar::ActionBarView;
@@ -51,7 +53,7 @@ pub(crate) struct Shown {
     out: Outbox,
     /// The most recently sent intents.
     pub(crate) sent: Vec<Intent>,
-    pub(crate) drawn: Option<Drawn>,
+    rooms: Vec<(String, Rect)>,
     pub(crate) blocks: Vec<Block>,
 }
 
@@ -75,24 +77,22 @@ impl Shown {
         serde_json::from_str(attribute(self.element(name).unwrap(), "data-intents").unwrap()).unwrap()
     }
 
-    /// The elements that a panel has placed, each with its block and its place on the page.
-    pub(crate) fn cells(&self) -> impl Iterator<Item = (&Block, Rect, &Element)> {
-        self.blocks.iter().filter(|block| block.content.tag == "div.cells").flat_map(|block| {
-            block.content.children.iter().map(move |cell| {
-                let [left, top, width, height] = ["--left", "--top", "--width", "--height"]
-                    .map(|name| attribute(cell, name).unwrap().trim_end_matches("px").parse().unwrap());
-                (block, Rect::from_min_size(block.rect.min + vec2(left, top), vec2(width, height)), cell)
-            })
-        })
-    }
-
-    /// The place of the cell that has this element.
-    pub(crate) fn place_of(&self, name: &str) -> Rect {
-        let element = self.element(name).unwrap();
-        let has_it = |cell: &Element| {
-            std::iter::once(cell).chain(&cell.children).any(|part| std::ptr::eq(part, element))
-        };
-        self.cells().find(|(.., cell)| has_it(cell)).unwrap().1
+    /// The labels and buttons on the pictures, each with its place on the page.
+    pub(crate) fn labels(&self) -> Vec<(Rect, &Element)> {
+        let (mut labels, mut rest) =
+            (Vec::new(), Vec::from_iter(self.blocks.iter().map(|block| &block.content)));
+        while let Some(element) = rest.pop() {
+            let room = self.rooms.iter().find(|(name, _)| attribute(element, "data-room") == Some(name));
+            match room.filter(|_| element.tag == "div.painting") {
+                Some((_, room)) => labels.extend(element.children.iter().map(|label| {
+                    let [left, top, width, height] = ["--left", "--top", "--width", "--height"]
+                        .map(|name| attribute(label, name).unwrap().trim_end_matches("px").parse().unwrap());
+                    (Rect::from_min_size(room.min + vec2(left, top), vec2(width, height)), label)
+                })),
+                None => rest.extend(&element.children),
+            }
+        }
+        labels
     }
 }
 
@@ -104,7 +104,7 @@ pub(crate) fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str>
 pub(crate) fn set(page: &Harness<'_, Shown>, name: &str, typed: Option<&str>) {
     let control = page.state().element(name).unwrap();
     let value = typed.or(attribute(control, "value")).unwrap();
-    switchyard_panels::html::set_value(
+    switchyard_panels::html::receive_value(
         &page.ctx,
         attribute(control, "data-sets").unwrap().into(),
         value.into(),
@@ -251,7 +251,7 @@ pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'s
         theme,
         out: Outbox::default(),
         sent: Vec::new(),
-        drawn: None,
+        rooms: Vec::new(),
         blocks: Vec::new(),
     };
     let draw = |ui: &mut egui::Ui, shown: &mut Shown| {
@@ -266,15 +266,23 @@ pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'s
             return;
         }
         shown.out.clear();
-        shown.drawn =
-            Some(shown.ui.ui(&ctx, view, caption, Stage { around, is_zoomed: false }, &mut shown.out));
-        shown.blocks = take_blocks(&ctx);
+        shown.ui.ui(&ctx, view, caption, Stage { around, is_zoomed: false }, &mut shown.out);
+        shown.blocks = take_html(&ctx).blocks;
+        let has = |name: &str| {
+            shown
+                .blocks
+                .iter()
+                .flat_map(|block| &block.region.attributes)
+                .any(|(key, value)| *key == "data-room" && value == name)
+        };
+        shown.rooms = rooms::rooms(ctx.content_rect().size(), &has);
+        set_rooms(&ctx, shown.rooms.clone());
         let sent = std::mem::take(&mut shown.out);
         if !sent.is_empty() {
             shown.sent = sent;
         }
     };
     let mut harness = Harness::builder().with_size(size).build_ui_state(draw, shown);
-    harness.run_steps(4);
+    harness.run_steps(5);
     harness
 }

@@ -1,12 +1,12 @@
-//! Draws screens at every size and looks for defects in what was painted, and in the places of the HTML cells.
+//! Draws screens at every size and looks for defects in what was painted, and in the places of the labels on it.
 //!
-//! `tests/browser/cells.test.mjs` checks that the text of each cell stays within it.
+//! `tests/browser/text-fits.test.mjs` checks what the browser lays out.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use egui::accesskit::Role;
 use egui::epaint::TextShape;
-use egui::{Id, LayerId, Order, Pos2, Rect, Shape, vec2};
+use egui::{Pos2, Rect, Shape};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use switchyard_panels::Theme;
@@ -44,7 +44,7 @@ pub(crate) fn assert_laid_out(mut screens: Vec<(String, Screen)>) {
         for controls in [Controls::Full, Controls::Minimal] {
             for next in 0..=screens.len() {
                 page.state_mut().screen.view.options.controls = controls;
-                // A worksheet or a table measures itself in one frame and takes its room in the next.
+                // A part gets its room after one frame, and a table measures itself in the next.
                 page.run_steps(3);
                 for defect in defects(&page) {
                     let (sizes, names) = found.entry(defect).or_default();
@@ -90,8 +90,7 @@ fn collect<'a>(shape: &'a Shape, clip: Rect, texts: &mut Vec<Text<'a>>) {
 }
 
 fn defects(page: &Page) -> Vec<String> {
-    let caption = page.state().drawn.as_ref().unwrap().caption.unwrap();
-    [pointer_defects(page), text_defects(page, caption), cell_defects(page)].concat()
+    [text_defects(page), label_defects(page)].concat()
 }
 
 fn painted_texts<'a, State>(page: &'a Harness<'_, State>) -> Vec<Text<'a>> {
@@ -102,58 +101,52 @@ fn painted_texts<'a, State>(page: &'a Harness<'_, State>) -> Vec<Text<'a>> {
     texts
 }
 
-/// No cell is cut off or overlaps text, and no button is too small to hit.
-fn cell_defects(page: &Page) -> Vec<String> {
+/// No label leaves the page or overlaps text, and no button is too small to hit.
+fn label_defects(page: &Page) -> Vec<String> {
     let overlaps = |a: Rect, b: Rect| a.intersect(b).size().min_elem() > TOLERANCE;
     // A chart's buttons lie over its labels.
-    let cells = Vec::from_iter(page.state().cells().filter(|(.., cell)| cell.tag != "button.chart-button"));
-    let name = |cell: &Element| {
-        let key = attribute(cell, "data-key").or(attribute(cell, "aria-label"));
+    let labels = Vec::from_iter(
+        page.state().labels().into_iter().filter(|(.., label)| label.tag != "button.chart-button"),
+    );
+    let name = |label: &Element| {
+        let key = attribute(label, "data-key").or(attribute(label, "aria-label"));
         format!(
             "{} {:?}",
-            cell.tag,
-            key.or(cell.children.last().map(|child| &*child.text)).unwrap_or(&cell.text)
+            label.tag,
+            key.or(label.children.last().map(|child| &*child.text)).unwrap_or(&label.text)
         )
     };
     let (texts, mut defects) = (painted_texts(page), Vec::new());
-    for (index, &(block, rect, cell)) in cells.iter().enumerate() {
-        if !block.rect.intersect(page.ctx.content_rect()).expand(TOLERANCE).contains_rect(rect) {
-            defects.push(format!("cut off: {}", name(cell)));
+    for (index, &(rect, label)) in labels.iter().enumerate() {
+        if !page.ctx.content_rect().expand(TOLERANCE).contains_rect(rect) {
+            defects.push(format!("cut off: {}", name(label)));
         }
-        if cell.tag == "button" && rect.size().min_elem() < SMALLEST_TARGET {
-            defects.push(format!("too small: {}", name(cell)));
+        if label.tag == "button" && rect.size().min_elem() < SMALLEST_TARGET {
+            defects.push(format!("too small: {}", name(label)));
         }
-        for (.., other) in cells[..index].iter().filter(|(_, other, _)| overlaps(rect, *other)) {
-            defects.push(format!("overlap: {} on {}", name(cell), name(other)));
+        for (.., other) in labels[..index].iter().filter(|(other, _)| overlaps(rect, *other)) {
+            defects.push(format!("overlap: {} on {}", name(label), name(other)));
         }
         for text in texts
             .iter()
             .filter(|text| text.lines.iter().any(|line| overlaps(rect, line.intersect(text.clip))))
         {
-            defects.push(format!("overlap: {} on {:?}", name(cell), text.shape.galley.text()));
+            defects.push(format!("overlap: {} on {:?}", name(label), text.shape.galley.text()));
         }
     }
     defects
 }
 
-/// Text within `caption` must be whole.
-pub(crate) fn text_defects<State>(page: &Harness<'_, State>, caption: Rect) -> Vec<String> {
+pub(crate) fn text_defects<State>(page: &Harness<'_, State>) -> Vec<String> {
     let (texts, mut defects) = (painted_texts(page), Vec::new());
     for (place, text) in texts.iter().enumerate() {
         let (galley, clip) = (&text.shape.galley, text.clip.expand(TOLERANCE));
         let (words, middle) = (galley.text(), text.lines[0].center());
-        let is_caption = caption.contains(middle);
-        let is_cut = |line: &Rect| {
-            line.left() < clip.left()
-                || line.right() > clip.right()
-                || is_caption && !clip.contains_rect(*line)
-        };
+        let is_cut = |line: &Rect| line.left() < clip.left() || line.right() > clip.right();
         if text.lines.iter().any(is_cut) {
             defects.push(format!("cut off: {words:?}"));
         }
-        if galley.elided && is_caption {
-            defects.push(format!("elided in the caption: {words:?}"));
-        } else if galley.elided && is_on_button(page, middle) {
+        if galley.elided && is_on_button(page, middle) {
             defects.push(format!("elided on a button: {words:?}"));
         }
         if galley.job.sections.iter().any(|section| section.format.font_id.size < SMALLEST_TEXT) {
@@ -176,64 +169,5 @@ fn overlap(one: &Text<'_>, other: &Text<'_>) -> bool {
     let both = one.clip.intersect(other.clip);
     one.lines.iter().any(|line| {
         other.lines.iter().any(|its| line.intersect(*its).intersect(both).size().min_elem() > TOLERANCE)
-    })
-}
-
-/// The app gives the pointer to the scene wherever no layer but the background is under it.
-fn pointer_defects(page: &Page) -> Vec<String> {
-    let (ctx, Shown { screen, drawn, .. }) = (&page.ctx, page.state());
-    let is_owned = |at: Pos2| ctx.layer_id_at(at).is_some_and(|layer| layer.order != Order::Background);
-    let area = |name: &str| {
-        let layer = LayerId::new(Order::Middle, Id::new(name));
-        ctx.memory(|memory| memory.area_rect(layer.id).filter(|_| memory.areas().visible_last_frame(&layer)))
-    };
-    let mut defects = Vec::new();
-    let is_full = screen.view.options.controls == Controls::Full;
-    let required = [
-        ("caption", true),
-        ("actions", true),
-        ("navigation", is_full),
-        // In an embed, a long worksheet takes the room of Details.
-        ("details", screen.view.tab.is_some() && (is_full || area("worksheet").is_none())),
-        (
-            "metrics",
-            screen.view.tab.is_none()
-                && area("worksheet").is_none()
-                && screen.view.diagram.is_none()
-                && screen.view.scene.lead.is_none()
-                && !screen.view.lab.as_ref().is_some_and(|lab| lab.is_focused),
-        ),
-        ("worksheet", false),
-        ("strip", screen.view.scene.strip.is_some()),
-        ("diagram", screen.view.diagram.is_some()),
-    ];
-    for (name, is_required) in required {
-        let problem = match area(name) {
-            None if is_required => "is missing",
-            Some(rect) if !ctx.content_rect().contains_rect(rect) => "leaves the window",
-            Some(rect) if !points(rect.shrink(3.0)).all(is_owned) => "doesn't own the pointer",
-            _ => continue,
-        };
-        defects.push(format!("the panel {name:?} {problem}"));
-    }
-    // The timeline straddles the edge of the action bar, and the scene's tools reach into its corners.
-    let scene = drawn.as_ref().unwrap().free.shrink2(vec2(3.0, 16.0));
-    let is_on_add_job = |at| area("add job").is_some_and(|button| button.contains(at));
-    // On a small page, the table of Jobs by hand and its chart take the place of the rack.
-    let wide_table = area("jobs").filter(|table| table.left() < 1.0);
-    let is_replaced = ["diagram", "worksheet", "details"]
-        .into_iter()
-        .filter_map(area)
-        .chain(wide_table.zip(area("strip")).map(|(table, chart)| table.union(chart)))
-        .any(|panel| panel.contains_rect(scene));
-    if !is_replaced && (!scene.is_positive() || points(scene).any(|at| is_owned(at) && !is_on_add_job(at))) {
-        defects.push("the scene doesn't get the pointer".to_owned());
-    }
-    defects
-}
-
-fn points(rect: Rect) -> impl Iterator<Item = Pos2> {
-    (0..=8u8).flat_map(move |x| {
-        (0..=4u8).map(move |y| rect.lerp_inside(vec2(f32::from(x) / 8.0, f32::from(y) / 4.0)))
     })
 }

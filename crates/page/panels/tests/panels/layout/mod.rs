@@ -1,4 +1,4 @@
-//! On pages of every size, text is whole, legible and clear of other text, and each panel owns the pointer over it.
+//! On pages of every size, painted text is whole, legible and clear of other text.
 
 mod check;
 mod forms;

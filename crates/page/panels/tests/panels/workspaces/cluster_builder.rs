@@ -56,7 +56,11 @@ fn all_edits_of_a_frame_come_before_its_start() {
     let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
     builder.set("policy", "kueue").unwrap();
     builder.set("teams", "a=128,b=64").unwrap();
-    let values = [("Team 1: Quota", "96"), ("Team 2: May borrow", "8"), ("start", "")];
+    let values = [
+        ("TeamCell { team: 0, column: 1 }", "96"),
+        ("TeamCell { team: 1, column: 2 }", "8"),
+        ("BuilderStart", ""),
+    ];
     let (_, intents) = frame(&|ctx, out| cluster_builder_ui(ctx, &builder.view(), None, out), &values);
     let teams = ClusterBuilderIntent::Set("teams".into(), "a=96,b=64+8".into());
     assert_eq!(intents[1..], [teams, ClusterBuilderIntent::Start].map(Intent::ClusterBuilder));

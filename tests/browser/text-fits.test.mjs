@@ -1,4 +1,4 @@
-// The bars, the numbers and the labels are HTML at places that the app has measured. Their text must fit, even when translated.
+// The browser lays out the page's text. None of it is cut off or overlaps, and a longer translation doesn't make it smaller.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,14 +14,17 @@ const SIZES = [[1280, 720], [640, 480], [390, 844]];
 const PAUSED = 'v=1&scene=cluster&t=10min&paused=1';
 
 /**
- * Runs in the page. Describes each word in a cell that is cut off or overlaps another.
- * @param {boolean} allowsEllipsis whether a line may be cut short
+ * Runs in the page. Describes each word that is cut off or overlaps another.
+ * @param {boolean} isEnlarged whether the words are longer than ours. Then a block may scroll, and labels on pictures don't count.
  */
-function defects(allowsEllipsis) {
+function defects(isEnlarged) {
   /** @type {{ word: string, box: DOMRect, range: Range }[]} */
   const words = [];
   const found = [];
-  for (const element of document.querySelectorAll('.cells :not(.unseen, .unseen *)')) {
+  for (const element of document.querySelectorAll('.layout .text :not(.unseen, .unseen *, svg *)')) {
+    const isHidden = getComputedStyle(element).clipPath === 'inset(50%)' || element.closest('[hidden]') || getComputedStyle(element.parentElement ?? element).clipPath === 'inset(50%)';
+    // A table's sticky footer covers the rows that scroll below it.
+    if (isHidden || element.closest('.job-table tfoot') || (isEnlarged && element.closest('.painting'))) continue;
     for (const node of [...element.childNodes].filter((child) => child instanceof Text)) {
       for (const { 0: word, index } of node.data.matchAll(/\S+/g)) {
         const range = new Range();
@@ -32,7 +35,7 @@ function defects(allowsEllipsis) {
           const box = new DOMRect(line.x + 1, line.y + 0.3 * line.height, line.width - 2, 0.45 * line.height);
           const clip = clippingParent(element, box);
           if (!clip) words.push({ word, box, range });
-          else if (!allowsEllipsis || !isReachable(clip)) found.push(`"${word}" is cut off in "${element.textContent}"`);
+          else if (!isReachable(clip)) found.push(`"${word}" is cut off in "${element.textContent}"`);
         }
       }
     }
@@ -45,7 +48,7 @@ function defects(allowsEllipsis) {
 
   /** @param {Element} element @param {DOMRect} box */
   function clippingParent(element, box) {
-    for (let parent = element; !parent.matches('.text'); parent = parent.parentElement ?? document.body) {
+    for (let parent = element; !parent.matches('#controls'); parent = parent.parentElement ?? document.body) {
       const { left, top, right, bottom } = parent.getBoundingClientRect();
       const isInside = box.left >= left && box.top >= top && box.right <= right && box.bottom <= bottom;
       if (!isInside && getComputedStyle(parent).overflow !== 'visible') return parent;
@@ -55,8 +58,8 @@ function defects(allowsEllipsis) {
 
   /** @param {Element} clip */
   function isReachable(clip) {
-    const { textOverflow, overflowY } = getComputedStyle(clip);
-    return textOverflow === 'ellipsis' || overflowY === 'auto';
+    const mayScroll = isEnlarged || !clip.matches('[data-block="caption"], [data-block="metrics"], [data-block="strip"]');
+    return mayScroll && getComputedStyle(clip).overflowY === 'auto' && clip.scrollWidth <= clip.clientWidth + 1;
   }
 }
 
@@ -76,13 +79,13 @@ function translate() {
  * The defects at each size.
  * @param {Visit} visited
  */
-async function defectsAtAllSizes(visited, allowsEllipsis = false) {
+async function defectsAtAllSizes(visited, isEnlarged = false) {
   const all = [];
   for (const [width, height] of SIZES) {
     await visited.page.setViewportSize({ width, height });
     await visited.settle();
-    await visited.page.locator('.cells button').first().waitFor();
-    all.push(...(await visited.page.evaluate(defects, allowsEllipsis)).map((defect) => `${width} x ${height}: ${defect}`));
+    await visited.page.locator('[data-room="actions"] button').first().waitFor();
+    all.push(...(await visited.page.evaluate(defects, isEnlarged)).map((defect) => `${width} x ${height}: ${defect}`));
   }
   return all;
 }
@@ -100,11 +103,14 @@ test('on the first screen, only the timeline is painted, and a longer translatio
   const visited = await visitReady(t, { hash: PAUSED });
   const { page } = visited;
   await visited.text();
-  const painted = await page.locator('#controls > :not([aria-label="Scene"]) .mirror').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
+  const painted = await page.locator('#controls .region:not([aria-label="Scene"]) .mirror').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
   assert.deepEqual(painted, ['Timeline']);
 
+  const sizes = () => page.locator('.layout :is(button, h2, p)').evaluateAll((all) => all.map((one) => getComputedStyle(one).fontSize));
+  const before = await sizes();
   await page.evaluate(translate);
-  assert.deepEqual(await page.evaluate(defects, true), []);
+  await visited.frames(4);
+  assert.deepEqual([await page.evaluate(defects, true), await sizes()], [[], before]);
   await visited.runTo(900);
   for (const words of ['Killéé a nodeéé', 'Backfillééé', 'Pendingééé jobséé', 'nowé', /^Controlééé planeéé/]) {
     assert.ok(await page.getByText(words, { exact: true }).isVisible(), String(words));
@@ -178,11 +184,8 @@ test('the text of every scene fits', FULL, async (t) => {
     await t.test(link, async (t) => {
       const scene = await visitReady(t, { hash: `${link.slice(1)}&paused=1` });
       assert.deepEqual(await defectsAtAllSizes(scene), []);
-      await scene.page.setViewportSize({ width: 1280, height: 720 });
-      await scene.settle();
       await scene.page.evaluate(translate);
-      await scene.frames(2);
-      assert.deepEqual(await scene.page.evaluate(defects, true), [], 'translated');
+      assert.deepEqual(await defectsAtAllSizes(scene, true), [], 'translated');
     });
   }
 });
