@@ -120,7 +120,7 @@ fn screens_and_deeper_levels_get_history_entries() {
     let mut visitor = Visitor::new();
     for (intent, change) in [
         (Intent::ToggleHelp, Replace),
-        (Intent::ToggleDock, Replace),
+        (Intent::ToggleDock, Push),
         (Intent::Select(Some(RACK)), Push),
         (Intent::Select(Some(Thing::Signal)), Replace),
         (Intent::Select(None), Replace),
