@@ -166,3 +166,16 @@ test('each action links to its lab, even on a phone', FULL, async (t) => {
   await arrive(visited, 'Backfill', /lab=backfill/);
   assertNoErrors(visited);
 });
+
+test('Back closes Share, whose link would be out of date', FULL, async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&paused=1' });
+  await visited.press('Scenes');
+  await visited.press(/^Resume/);
+  await visited.press('Menu');
+  await visited.press(/^Share or export/);
+  await visited.page.locator('#share').waitFor();
+  await go(visited, -1);
+  await visited.page.locator('#share').waitFor({ state: 'detached' });
+  await visited.untilText(/./, 'Scenes');
+  assertNoErrors(visited);
+});

@@ -68,8 +68,8 @@ function containerOf({ id, role, name, attributes, box: [left, top, width, heigh
  */
 function open(dialog, isModal) {
   if (!(dialog instanceof HTMLDialogElement) || dialog.open || element('stage').inert) return;
-  // A modal takes the focus, which a frame must not take from its host.
-  if (isModal && document.hasFocus()) {
+  // A modal takes the focus, which must stay with a frame's host, or with a dialog of the shell that is already open.
+  if (isModal && document.hasFocus() && !document.querySelector('body > dialog:modal')) {
     dialog.showModal();
     dialog.focus({ preventScroll: true });
   }

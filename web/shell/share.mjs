@@ -55,7 +55,13 @@ export function share(fragment, about, report, options = '{}') {
   const tabs = make('div', { className: 'segments tabs' }, linkTab, fragment && embedTab, exportTab);
   const card = make('div', { className: 'card' }, make('h1', {}, TITLE), tabs, body, fragment && publicAddressField(show), close);
   const dialog = make('dialog', { id: 'share', ariaLabel: TITLE }, card);
-  dialog.onclose = () => dialog.remove();
+  // After Back or Forward, its link would no longer match the page.
+  const dismiss = () => dialog.close();
+  addEventListener('popstate', dismiss);
+  dialog.onclose = () => {
+    removeEventListener('popstate', dismiss);
+    dialog.remove();
+  };
   dialog.onpointerdown = (event) => { if (event.target === dialog) dialog.close(); };
   // The app listens on the document, and would take the clipboard for its own fields.
   dialog.oncopy = dialog.oncut = dialog.onpaste = (event) => event.stopPropagation();
