@@ -34,7 +34,7 @@ test('the address is clean until the visitor acts, follows without history, and 
   }
   await page.waitForFunction(() => /paused=1&tab=queue&sel=rack:2&cam=/.test(location.hash));
   const [before, link] = [await visited.state(), await linkOf(visited)];
-  assert.equal(await page.evaluate(() => history.length), entries + 2, 'only selecting the rack and zooming in on it add entries');
+  assert.equal(await page.evaluate(() => history.length), entries + 3, 'only opening Details, selecting the rack and zooming in on it add entries');
 
   await page.reload();
   await visited.ready();
