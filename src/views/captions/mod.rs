@@ -18,7 +18,6 @@ use switchyard_view::announce;
 use switchyard_view::captions::{
     Caption, CaptionSources, Focus, Narrator, Shot, Topic, Viewer, choose, headline, inside_node, ringed,
 };
-use switchyard_view::embed::Controls;
 use switchyard_view::raft::bring_replicas_forward;
 
 use self::explain::Explanation;
