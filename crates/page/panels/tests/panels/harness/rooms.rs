@@ -43,7 +43,7 @@ pub(crate) fn rooms(page: Vec2, has: &dyn Fn(&str) -> bool) -> Vec<(String, Rect
             if is_beside && !has("details") {
                 vec2((0.25 * page.x).min(260.0), 0.0)
             } else {
-                vec2(0.0, 60.0)
+                vec2(0.0, if is_beside { 78.0 } else { 60.0 })
             },
         ),
         ("strip", vec2(0.0, (0.2 * page.y).clamp(112.0, 190.0))),
