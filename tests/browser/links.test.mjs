@@ -85,6 +85,9 @@ test('a far moment shows progress in place of the first screen, and can be stopp
   const stopped = await visited.until('the act that has waited for the run', (state) => !state.opening && state.speed === 7);
   assert.ok(stopped.seed === 9 && stopped.now_micros > 0 && !stopped.playing);
   await page.waitForFunction(() => location.hash === `#${window.wasmBindings.switchyard_link()}`);
+  // The card must also be reachable over a modal dialog.
+  await visited.act('toggle_help');
+  await page.locator('dialog:modal').waitFor();
   for (const hash of ['t=1e99', 'nodes=2048&policy=conservative&from=1e6&t=1e99']) {
     await page.evaluate((hash) => { location.hash = hash; }, hash);
     await page.locator('#opening').getByRole('button', { name: 'Cancel' }).click();

@@ -5,6 +5,7 @@ import { copyText } from './clipboard.mjs';
 import { element, find } from './elements.mjs';
 import { hasOpenedFiles } from './files.mjs';
 import { keepRun } from './kept.mjs';
+import { blockStage } from './regions.mjs';
 import { composeReport } from './report.mjs';
 import { build } from './site.mjs';
 
@@ -52,9 +53,7 @@ export function fail(kind, detail) {
   if (!element('failure').hidden) return;
   element('failure').hidden = false;
   const hadFocus = document.hasFocus();
-  element('stage').inert = true;
-  // A modal would stay on top of this page.
-  for (const dialog of element('stage').querySelectorAll('dialog')) dialog.close();
+  blockStage(true);
   // A page that frames this one keeps its focus.
   if (window.top === window || hadFocus) element('reload').focus({ preventScroll: true });
 }

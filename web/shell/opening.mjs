@@ -4,6 +4,7 @@ import { element } from './elements.mjs';
 import { pickFile } from './files.mjs';
 import { make } from './make.mjs';
 import { options } from './options.mjs';
+import { blockStage } from './regions.mjs';
 
 /** @type {Record<string, { title: string, about?: string, buttons: Record<string, string> }>} */
 const CARDS = {
@@ -36,7 +37,7 @@ function build(kind) {
   card.onkeydown = (event) => { if (event.key === 'Escape') pressed = 'cancel'; };
   const veil = make('div', { id: 'opening' }, card);
   document.body.append(veil);
-  element('stage').inert = true;
+  blockStage(true);
   if (!options.framed) row[0].focus();
   return { kind, veil, status, bar };
 }
@@ -65,7 +66,7 @@ export function hideOpening() {
   if (!shown) return;
   const hadFocus = shown.veil.contains(document.activeElement);
   shown.veil.remove();
-  element('stage').inert = false;
+  blockStage(false);
   if (hadFocus) element('switchyard-canvas').focus();
   shown = undefined;
   pressed = '';

@@ -11,6 +11,7 @@ import { setChildren } from './text/render.mjs';
 /** These blocks come after the painted controls of their region, and the others before. */
 const TRAILING = new Set(['diagram text', 'terminal']);
 
+const stage = element('stage');
 const controls = element('controls');
 const layout = find('#controls > .layout', HTMLElement);
 const slots = [...layout.querySelectorAll('[data-slot]')].map((slot) => ({ slot, fixed: [...slot.children] }));
@@ -32,7 +33,7 @@ export function fillRegions(source, latest) {
   // Only the HTML knows a region's slot, and it is never out of date.
   const regions = [...new Map([...all, ...parts.html].map(({ region }) => [region.id, region])).values()].sort((a, b) => rank(a) - rank(b));
   const hasModal = regions.some((region) => 'aria-modal' in region.attributes);
-  const modal = regions.find(({ attributes }) => attributes['data-top-layer'] === 'true' && 'aria-modal' in attributes);
+  const modal = regions.find(({ attributes }) => !stage.inert && attributes['data-top-layer'] === 'true' && 'aria-modal' in attributes);
   if (!modal) document.body.append(...messages.filter((message) => message.parentNode !== document.body));
   containers = new Map(regions.map((region) => {
     const container = containerOf(region, hasModal);
@@ -67,7 +68,7 @@ function containerOf({ id, role, name, attributes, box: [left, top, width, heigh
  * @param {boolean} isModal
  */
 function open(dialog, isModal) {
-  if (!(dialog instanceof HTMLDialogElement) || dialog.open || element('stage').inert) return;
+  if (!(dialog instanceof HTMLDialogElement) || dialog.open || stage.inert) return;
   // A modal takes the focus, which must stay with a frame's host, or with a dialog of the shell that is already open.
   if (isModal && document.hasFocus() && !document.querySelector('body > dialog:modal')) {
     dialog.showModal();
@@ -92,6 +93,13 @@ function rank({ role, attributes }) {
   if (role === 'dialog' && 'inert' in attributes) return -3;
   if (role === 'dialog') return 'aria-modal' in attributes ? -2 : -1;
   return Number(attributes['data-rank'] ?? Number.MAX_SAFE_INTEGER);
+}
+
+/** Makes way for a card that covers the whole page. A modal would stay on top of it. @param {boolean} isBlocked */
+export function blockStage(isBlocked) {
+  stage.inert = isBlocked;
+  if (isBlocked) for (const dialog of stage.querySelectorAll('dialog')) dialog.close();
+  fillRegions('html', parts.html);
 }
 
 export function topDialog() {
