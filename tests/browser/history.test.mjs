@@ -69,7 +69,8 @@ test('Scenes opens from its address, and Details offers only the views of the ch
   await visited.press('Details');
   for (const control of ['Jobs', 'Filter jobs', 'Queues']) await visited.press(control);
   await visited.untilText(/quota/, 'Queues panel');
-  await go(visited, -1);
+  // Details has an entry of its own.
+  await go(visited, -2);
   await visited.untilText(/Kubernetes quotas\nPaused at/);
   await visited.press('Write a scheduler');
   await arrive(visited, 'Write a scheduler', /scene=scheduler/);
