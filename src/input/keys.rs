@@ -7,7 +7,7 @@ use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy_window::WindowFocused;
 use switchyard_cluster3d::shapes::CurrentScene;
-use switchyard_controls::intent::{Intent, PresentIntent};
+use switchyard_controls::intent::{Intent, PresentIntent, Tab};
 use switchyard_controls::keymap::{Key, intent_of, key_of};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::stepping::{Direction, step_node, step_part};
@@ -17,6 +17,9 @@ use crate::platform::gui::EguiContext;
 use crate::state::display::InputCapture;
 use crate::state::messages::IntentMessage;
 use crate::state::page::Page;
+
+/// The terminal can only take the focus after the browser has laid out Details, which takes fewer frames than this.
+const TERMINAL_FRAMES: u8 = 5;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
@@ -29,11 +32,17 @@ fn queue_keys(
     mut keyboard: ResMut<Messages<KeyboardInput>>,
     mut unread: Local<MessageCursor<KeyboardInput>>,
     mut waiting: Local<VecDeque<KeyboardInput>>,
+    mut frames_to_wait: Local<u8>,
     mut context: Single<&mut EguiContext>,
 ) {
     waiting.extend(unread.read(&keyboard).cloned());
     keyboard.clear();
     let typing = !waiting.is_empty() && context.get_mut().text_edit_focused();
+    *frames_to_wait = if typing { 0 } else { frames_to_wait.saturating_sub(1) };
+    if *frames_to_wait > 0 {
+        unread.clear(&keyboard);
+        return;
+    }
     let may_move_focus = |input: &KeyboardInput| {
         let navigates = matches!(input.logical_key, WindowKey::Tab | WindowKey::Enter | WindowKey::Escape);
         input.state.is_pressed() && !input.repeat && (navigates || !typing)
@@ -52,8 +61,17 @@ fn queue_keys(
     };
     let first_key = waiting.iter().position(|input| input.state.is_pressed() && !is_modifier(input));
     let due = (first_key.unwrap_or(due)..due).find(|&place| is_modifier(&waiting[place])).unwrap_or(due);
+    if !typing && waiting.range(..due).any(opens_terminal) {
+        *frames_to_wait = TERMINAL_FRAMES;
+    }
     keyboard.write_batch(waiting.drain(..due));
     unread.clear(&keyboard);
+}
+
+fn opens_terminal(input: &KeyboardInput) -> bool {
+    let WindowKey::Character(written) = &input.logical_key else { return false };
+    let intent = written.chars().next().map(Key::Char).and_then(intent_of);
+    input.state.is_pressed() && intent == Some(Intent::OpenTab(Tab::Terminal))
 }
 
 /// Releases all keys when the page loses focus, since their key-up events never arrive.
