@@ -38,6 +38,7 @@ export function keepFocus(update, paintedId) {
   const successor = () => (group ? controls.querySelector(`[data-focus-group="${group}"] [data-takes-focus]`) : null);
   const mark = () => successor()?.getAttribute('data-takes-focus');
   const before = { region: active?.closest('.region'), dialog: topDialog(), mark: mark(), painted, hadLab };
+  const menu = before.dialog?.querySelector('[data-menu]')?.getAttribute('data-menu');
   isUpdating = true;
   update();
   const dialog = topDialog();
@@ -50,7 +51,11 @@ export function keepFocus(update, paintedId) {
     if (paintedId && isUsable(painted) && (painted !== before.painted || active === canvas)) return painted;
     const kept = isUsable(active) && (painted || active !== before.painted) ? active : null;
     if (usesPointer) return kept ?? canvas;
-    if (dialog && dialog !== before.dialog) return dialog.querySelector('.popup button, [data-autofocus]') ?? dialog;
+    const menuButton = menu && dialog !== before.dialog && dialog?.querySelector(`[data-opens="${CSS.escape(menu)}"]`);
+    if (menuButton) return menuButton;
+    if (dialog && dialog !== before.dialog) {
+      return dialog.querySelector('.options-list [aria-pressed="true"]') ?? dialog.querySelector('.popup button, [data-autofocus]') ?? dialog;
+    }
     if (hadLab && !before.hadLab) return controls.querySelector('section:has([data-block="caption"])');
     if (!dialog && before.dialog && !kept) return opener;
     // A control that has gone leaves the focus to its region, where a screen reader can read on.
