@@ -44,7 +44,7 @@ fn field(ctx: &Context, row: &Row, out: &mut Outbox) -> Element {
             let current = choices.iter().find(|choice| choice.value == row.text);
             let button = named(current.map_or("", |choice| &choice.title))
                 .set_some("title", current.map(|choice| &choice.note));
-            vec![html::dropdown(ctx, MenuId::BuilderField(&row.key), row.label, button, || {
+            vec![html::dropdown(ctx, MenuId::BuilderField(&row.key, row.label), row.label, button, || {
                 options(choices, &row.text, &|value| set(row, value))
             })]
         }
@@ -80,7 +80,7 @@ fn field(ctx: &Context, row: &Row, out: &mut Outbox) -> Element {
         parts.push(teams(ctx, row, table, out));
     }
     parts.extend(row.problem.as_ref().map(|problem| text("p.error", problem)));
-    group("div.field", parts).set("data-key", &row.key)
+    group("div.field", parts).set("data-key", format!("{} {}", row.key, row.label))
 }
 
 pub(super) fn text_field(id: ControlId<'_>, label: &str, value: &str, about: &str) -> Element {

@@ -101,8 +101,8 @@ pub(crate) enum MenuId<'a> {
     WhatIf,
     Quotas,
     BuilderShare,
-    /// By the key of its row.
-    BuilderField(&'a str),
+    /// By the key and the label of its row, because Scheduler and Policy set the same key.
+    BuilderField(&'a str, &'a str),
     Question,
     RaftMessages,
 }
