@@ -2,7 +2,7 @@
 
 export type Intent = string | Record<string, unknown>;
 
-/** `State` in src/platform/web/exports.rs. */
+/** `State` in src/host/exports.rs. */
 export interface State {
   scenario: string;
   policy: string;
