@@ -8,7 +8,7 @@ use switchyard_controls::intent::{Intent, Tab};
 use switchyard_controls::scenes::side_by_side::{LEFT, Pair};
 use switchyard_panels::{PageView, QueuePlace, SidePlaces, SidesUi, Stage};
 use switchyard_view::embed::Controls;
-use switchyard_view::layout::lane::{Block, Lane, lane_blocks};
+use switchyard_view::layout::lane::{Block, Lane, queue_blocks};
 use switchyard_view::layout::pick::pick;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::scene_state::SceneState;
@@ -150,9 +150,10 @@ impl Split {
 }
 
 fn queue_place(scene: &SceneState, projection: &Projection) -> QueuePlace {
-    let (blocks, x) = (lane_blocks(scene), |at| Some(projection.point(at)?.x));
+    let (blocks, x) = (queue_blocks(scene), |at| Some(projection.point(at)?.x));
     let edge = |block: Option<&Block>, side| x(block?.pose.world(block?.size * Vec3::new(side, 0.0, 0.5)));
-    let ends = edge(blocks.last(), -0.5).zip(edge(blocks.first(), 0.5));
+    let ends =
+        edge(blocks.iter().max_by(|a, b| a.along.total_cmp(&b.along)), -0.5).zip(edge(blocks.first(), 0.5));
     QueuePlace {
         jobs: ends.map(|(left, right)| egui::Rangef::new(left, right)),
         scheduler: x(Lane::of(scene).signal().pose.at),

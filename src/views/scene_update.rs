@@ -9,6 +9,7 @@ use switchyard_cluster3d::render::quality::SLOW_FRAME_SECS;
 use switchyard_cluster3d::shapes::{CurrentScene, Hovered, ReducedMotion, Selected};
 use switchyard_controls::intent::Coloring;
 use switchyard_model::SimTime;
+use switchyard_view::embed::Controls;
 use switchyard_view::layout::chain::slide;
 use switchyard_view::layout::control::glide;
 use switchyard_view::layout::racks::has_far_racks;
@@ -90,6 +91,7 @@ pub(super) fn update_scene(
         lab: labs.view(),
         hides_scheduler: observed.scene.hides_scheduler,
         has_details: page.details().is_some(),
+        has_all_controls: page.options.controls == Controls::Full,
         chain: observed.scene.chain,
         topic: captions.shown().topic,
         // A hero looks the same at every size, so that one still picture matches it.

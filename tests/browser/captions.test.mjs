@@ -95,7 +95,7 @@ test('objects explain themselves by key, hover and click; jobs that backfill wou
   await visited.runTo(1800);
   await captioned(visited, /With backfill, only \d+ would have been\./);
   await visited.settle();
-  const state = await visited.until('the circles are explained', ({ captions }) => captions.labels.includes('Circled jobs would have started'));
-  assert.ok(state.captions.ringed.length > 0 && state.captions.ringed.length < state.pending);
+  const state = await visited.until('the circles are explained', ({ captions }) => captions.labels.includes('With backfill, the circled jobs would have started by now'));
+  assert.ok(state.captions.ringed.length > 0 && state.captions.ringed.length <= 3);
   assertNoErrors(visited);
 });

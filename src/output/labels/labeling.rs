@@ -6,7 +6,7 @@ use switchyard_cluster3d::camera::Projection;
 use switchyard_panels::{Overlay, ScreenLabel};
 use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
 use switchyard_view::layout::control::wire;
-use switchyard_view::layout::labels::Label;
+use switchyard_view::layout::labels::{Label, pile_labels};
 use switchyard_view::layout::pick::Bounds;
 use switchyard_view::scene_notes::SceneNote;
 use switchyard_view::scene_state::{Role, SceneState};
@@ -81,14 +81,27 @@ impl Labeling<'_> {
         found.into_iter().filter_map(place).collect()
     }
 
-    pub(super) fn names(&mut self, labels: &[Label]) -> Placed {
-        let project = |label: &Label| {
-            let at = self.projection.on_page(label.at)?;
-            let target = label.until.and_then(|until| self.projection.on_page(until));
-            let room = target.map_or(f32::INFINITY, |until| at.distance(until));
-            Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room, target })
+    fn on_screen(&self, label: &Label) -> Option<ScreenLabel> {
+        let at = self.projection.on_page(label.at)?;
+        let target = label.until.and_then(|until| self.projection.on_page(until));
+        let room = target.map_or(f32::INFINITY, |until| at.distance(until));
+        Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room, target })
+    }
+
+    /// Says how many jobs are in the pile. That is part of the picture, so it comes and goes with the pile.
+    pub(super) fn pile(&mut self) -> Placed {
+        let places = pile_labels(self.scene);
+        if places.first().is_none_or(|above| !self.shows(above.at)) {
+            return Vec::new();
+        }
+        let place = |label| {
+            self.on_screen(label).and_then(|label| self.overlay.names(&[label], self.scene.palette).pop())
         };
-        let mut labels: Vec<_> = labels.iter().filter_map(project).collect();
+        places.iter().find_map(place).into_iter().collect()
+    }
+
+    pub(super) fn names(&mut self, labels: &[Label]) -> Placed {
+        let mut labels: Vec<_> = labels.iter().filter_map(|label| self.on_screen(label)).collect();
         labels.retain(|label| self.steady.allows(&label.words, None, label.at));
         let placed = self.overlay.names(&labels, self.scene.palette);
         for (text, rect) in &placed {

@@ -95,14 +95,15 @@ fn draw(
         Labeling { overlay: Overlay::new(ctx, free), scene, projection: &projection, steady: &mut steady };
     labeling.overlay.holds_places = labeling.steady.holds_places();
     labeling.overlay.inscriptions(&inscriptions(scene, &projection));
-    if capture.as_ref().is_some_and(|capture| !capture.has_captions()) {
-        return Ok(());
-    }
     let close_up = close_up_labels(scene);
     if close_up.is_some() {
         labeling.overlay.scenery = labeling.project(&callout_obstacles(scene));
     } else {
         labeling.protect(&inscribed_bounds(scene));
+    }
+    let pile = if close_up.is_none() { labeling.pile() } else { Vec::new() };
+    if capture.as_ref().is_some_and(|capture| !capture.has_captions()) {
+        return Ok(());
     }
     let is_on_replicas = matches!(focus.shot, Shot::ControlPlane | Shot::Logs);
     drawn.labels = if is_on_replicas {
@@ -110,6 +111,7 @@ fn draw(
     } else {
         hall.draw(&mut labeling.overlay, free, scene, &projection, focus.notes.len())
     };
+    drawn.labels.extend(pile);
     if close_up.is_none() {
         drawn.labels.extend(labeling.services());
     }

@@ -35,6 +35,7 @@ pub(super) fn draw(
         (labeling.scene, labeling.projection) = (scene, projection);
         labeling.overlay.move_to(room);
         labeling.overlay.inscriptions(&inscriptions(scene, projection));
+        labeling.pile();
         let note = match scene.staging.pinned_job {
             _ if !has_notes => None,
             Some(job) => Some((job_note(world, job, has_reason), Priority::Required)),

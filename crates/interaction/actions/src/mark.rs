@@ -11,7 +11,7 @@ pub enum Mark {
     Cross,
     /// Suspect: a diamond with a question mark.
     Suspect,
-    /// Fenced: a railing.
+    /// Fenced: a padlock.
     Fence,
     /// Draining, while jobs still run there: the outline of a cone.
     Draining,

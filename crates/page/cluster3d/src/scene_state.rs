@@ -63,7 +63,7 @@ pub struct SceneState {
 
     /// Spine switches: each one's traffic, 0 to 1.
     pub spines: Vec<f32>,
-    /// The first few pending jobs, in priority order.
+    /// The pending jobs that are drawn, in priority order.
     pub queue: Vec<Waiting>,
     /// The priorities that a script gives the jobs in `queue`.
     pub scores: Vec<(JobId, f64)>,
@@ -161,7 +161,7 @@ pub enum Passes {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rack {
     pub id: RackId,
-    /// The short name shown on the floor in front of the rack.
+    /// The short name on its front.
     pub name: Arc<str>,
     /// Its nodes, bottom to top.
     pub nodes: Vec<Node>,

@@ -22,6 +22,8 @@ pub struct Staging {
     pub is_narrow: bool,
     /// Whether the scene is wide but low, as on a phone in landscape.
     pub is_low: bool,
+    /// Whether the queue is enlarged, because the scene is small and has room to spare at its sides, as in an embed.
+    pub has_large_queue: bool,
     /// Whether the page is taller than it is wide, so that a hall stacks its pods.
     pub is_portrait: bool,
     /// Whether the scene is narrow and tall enough for a small cluster's racks to stand in two rows.
@@ -47,6 +49,8 @@ pub struct Staging {
     /// Whether the management network and the power feeds are shown.
     pub shows_cables: bool,
     pub shows_pre_votes: bool,
+    /// Whether the log cells stay on an entry that the replicas disagree on, instead of following the newest entries.
+    pub holds_conflict: bool,
     /// Whether to mark the nodes that the first job waits for, even if the policy doesn't reserve them.
     pub shows_gap: bool,
     /// Whether reserved nodes have no outlines, because nothing on the page says what those would mean.

@@ -18,7 +18,9 @@ use crate::scene_state::{Role, Run, SceneState};
 use crate::situation::{self, Context};
 
 fn scene(world: &World) -> SceneState {
-    SceneBuilder::for_world(world).scene(world, false)
+    let mut builder = SceneBuilder::for_world(world);
+    builder.staging.holds_conflict = true;
+    builder.scene(world, false)
 }
 
 fn caption(world: &World, baseline: Option<&BaselineView>) -> Caption {

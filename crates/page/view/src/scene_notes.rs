@@ -1,13 +1,18 @@
 //! The notes that point into the scene, besides those of the caption: the selected job, the reservation, and the faults.
 
+use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted_are, listed};
 use switchyard_model::{JobId, SharedSort};
-use switchyard_sim::StallCause;
+use switchyard_sim::{Command, StallCause, World};
 
 use crate::captions::{Anchor, Note, Tone};
 use crate::layout::hardware_labels::Callout;
+use crate::layout::lane::lane_blocks;
 use crate::scene_state::{Health, Node, SceneState};
+
+/// More circles than this would run into each other.
+const MOST_CIRCLED: usize = 3;
 
 /// What a note may cover, rather than be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,6 +84,20 @@ pub fn reserved_nodes(scene: &SceneState) -> Option<SceneNote> {
     Some(SceneNote::new(note, Priority::Optional))
 }
 
+/// The first few jobs that backfill would have started, if turning it off was the last change. `baseline` leaves out that change.
+pub fn circled_jobs(world: &World, scene: &SceneState, baseline: &BaselineView) -> Vec<JobId> {
+    let is_off = world.interventions().last().is_some_and(|last| last.command == Command::SetBackfill(false));
+    if !is_off || baseline.swapped {
+        return Vec::new();
+    }
+    // The first job has nothing to skip.
+    let behind = lane_blocks(scene).into_iter().skip(1).map(|block| block.job);
+    behind
+        .filter(|job| baseline.started_there.iter().any(|(other, _)| other == job))
+        .take(MOST_CIRCLED)
+        .collect()
+}
+
 /// One note for all jobs that wait for a silent node.
 pub fn stuck_jobs(scene: &SceneState) -> Option<SceneNote> {
     let stalls = scene.stalls.iter().filter_map(|stall| match stall.cause {
@@ -100,7 +119,7 @@ pub fn stuck_jobs(scene: &SceneState) -> Option<SceneNote> {
     Some(SceneNote::new(Note::at(at, Tone::Bad, text), Priority::Optional))
 }
 
-/// Explains the fences for as long as there are any, since they would otherwise look like a drawing error.
+/// Explains the padlocks for as long as there are any.
 pub fn fenced_nodes(scene: &SceneState) -> Option<SceneNote> {
     let is_fenced = |node: &Node| node.health == Health::Fenced;
     let (count, highest) = find(scene, &is_fenced)?;

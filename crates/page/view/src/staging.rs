@@ -22,6 +22,7 @@ pub struct Attention<'a> {
     pub things: &'a [Thing],
     pub lab: Option<&'a LabView>,
     pub has_details: bool,
+    pub has_all_controls: bool,
     pub topic: Topic,
     /// Whether the queue and the replicas appear only when they are the subject.
     pub hides_scheduler: bool,
@@ -90,12 +91,16 @@ impl Attention<'_> {
             },
             is_narrow,
             is_low: !is_portrait && (170.0..260.0).contains(&room.y) && room.x > 2.0 * room.y,
+            has_large_queue: room.y < LOW && room.x > 1.7 * room.y && lab.is_none(),
             is_portrait,
             stacks_racks: is_portrait
                 && is_narrow
                 && room.y > room.x * if is_about_racks { 0.62 } else { 0.8 },
             stacks_few_racks: false,
-            has_corner_button: lab.is_none() && !has_details && !(is_narrow && room.y > room.x),
+            has_corner_button: self.has_all_controls
+                && lab.is_none()
+                && !has_details
+                && !(is_narrow && room.y > room.x),
             hides_leases: focus.shows_gap
                 || matches!(
                     self.topic,
@@ -120,6 +125,7 @@ impl Attention<'_> {
                 || is_about(|thing| matches!(thing, Thing::Storage | Thing::Accounting)),
             shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),
             shows_pre_votes: has_details || lab.is_some(),
+            holds_conflict: lab.is_some() || matches!(focus.shot, Shot::ControlPlane | Shot::Logs),
             shows_gap: focus.shows_gap,
             hides_reservation: !(has_details
                 || lab.is_some()

@@ -76,7 +76,8 @@ pub fn outlines(scene: &SceneState) -> Vec<Outline> {
     }
     of_racks(scene, &mut add);
     if !scene.staging.hides_queue {
-        let points = (0..=8u8).map(|step| Lane::of(scene).pose(lane::LENGTH * f32::from(step) / 8.0).at);
+        let track = Lane::of(scene);
+        let points = (0..=8u8).map(|step| track.pose(track.length * f32::from(step) / 8.0).at);
         add(Detail::Lane, points.collect(), lane::DEPTH / 4.0);
     }
     all

@@ -84,6 +84,11 @@ impl RackShape {
         }
     }
 
+    /// The room for the rack's name, at the left end of its switch.
+    pub fn name_plate(&self) -> Patch {
+        self.top_switch().part(vec2(-0.35, 0.0), vec2(0.28, 1.0))
+    }
+
     /// The nodes below the switch trays: 8 of an NVL72's 18.
     pub const fn lower_nodes(&self) -> usize {
         self.nodes * 4 / 9

@@ -144,10 +144,9 @@ fn reaches_corner_button(scene: &SceneState, view: &View, free: Vec2, canvas_hei
     let corner = size + margin.max(Vec2::new(20.0, 10.0));
     let projection = Projection::within(camera_reach(scene), view, free.with_y(canvas_height), free / 2.0);
     let replica = scene.replicas.first().map(|_| row_pose(scene, 0.0).world(REPLICA * vec3(-0.5, 0.0, 0.5)));
-    let mut points = replica
-        .into_iter()
-        .chain([Lane::of(scene).pose(lane::LENGTH).at])
-        .filter_map(|at| projection.point(at));
+    let lane = Lane::of(scene);
+    let mut points =
+        replica.into_iter().chain([lane.pose(lane.length).at]).filter_map(|at| projection.point(at));
     points.any(|at| at.x < corner.x && at.y > free.y - corner.y)
 }
 
@@ -297,10 +296,11 @@ fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
         // From the labels to the right of the rack to the first few jobs.
         points.extend([-2.0, 1.8].map(|along| Lane::of(scene).pose(along).at));
     } else if !scene.staging.hides_queue {
-        points.extend(super::labels::score_room(scene));
+        points.extend(super::labels::room_below_queue(scene));
+        let track = Lane::of(scene);
         points.extend(
-            [-0.6, lane::LENGTH / 2.0, lane::LENGTH]
-                .map(|along| Lane::of(scene).pose(along).world(Vec3::Z * 0.7 * lane::DEPTH)),
+            [-0.6, track.length / 2.0, track.length]
+                .map(|along| track.pose(along).world(Vec3::Z * 0.7 * lane::DEPTH)),
         );
     }
     points

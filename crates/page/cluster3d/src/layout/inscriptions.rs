@@ -1,17 +1,20 @@
-//! Text that is part of an object, and grows with it: a replica's letter and log indexes, and a dead node's countdown.
+//! Text that is part of an object, and grows with it: a replica's letter and log indexes, a rack's name, and a dead node's countdown.
 
 use glam::{Vec2, Vec3};
+use switchyard_actions::thing::Thing;
 
 use super::control::{CELL, TIMER, TIMER_RADIUS, cell_middle};
 use super::face::RELIEF;
+use super::pick::pick;
 use super::pose::Pose;
 use super::projection::Projection;
 use super::racks::{RackDetail, face_pose, placed_racks};
 use crate::scene_state::{Health, Role, SceneState};
+use crate::staging::Formation;
 
 /// Each size takes room in the font atlas, so text grows in steps.
 const SIZES: [f32; 8] = [10.0, 12.0, 13.0, 15.0, 18.0, 22.0, 28.0, 36.0];
-/// A log index is left out rather than drawn smaller than this.
+/// Only the newest log index is ever drawn smaller than this.
 const SMALLEST_INDEX: f32 = 12.0;
 /// The width of a digit, relative to its font size.
 const DIGIT: f32 = 0.55;
@@ -22,6 +25,7 @@ const WIDE_CELL: f32 = 37.0;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ink {
     Light,
+    Muted,
     Dark,
     Gold,
     Fault,
@@ -57,6 +61,7 @@ pub fn inscriptions(scene: &SceneState, projection: &Projection) -> Vec<Inscript
     if scene.hardware.open.is_none() {
         on_replicas(scene, projection, &mut all);
         on_dead_nodes(scene, projection, &mut all);
+        on_racks(scene, projection, &mut all);
     }
     all
 }
@@ -120,12 +125,37 @@ fn on_replicas(scene: &SceneState, projection: &Projection, all: &mut Vec<Inscri
                     format!("term {}", entry.term),
                     ink,
                 ));
-            } else if width >= needed * if index == newest { 0.85 } else { 1.1 } {
+            } else if width >= needed * if index == newest { 0.78 } else { 1.0 } {
                 // In tight cells, only the newest entry is numbered, so that the numbers don't run together.
-                let size = (0.8 * width / needed).max(1.0) * SMALLEST_INDEX;
+                let size = if width < 0.9 * needed {
+                    SIZES[0]
+                } else {
+                    (0.8 * width / needed).max(1.0) * SMALLEST_INDEX
+                };
                 all.extend(Inscription::new(at, size, text, ink));
             }
         }
+    }
+}
+
+fn on_racks(scene: &SceneState, projection: &Projection, all: &mut Vec<Inscription>) {
+    for placed in
+        placed_racks(scene).iter().filter(|placed| placed.detail(projection) == RackDetail::Hardware)
+    {
+        let (rack, plate) = (placed.rack, placed.shape.name_plate());
+        let Some((at, width)) = seen(projection, &placed.place.pose, plate.point(0.0), plate.size.x) else {
+            continue;
+        };
+        let fitting = width / (DIGIT * rack.name.len() as f32);
+        let ink =
+            if rack.nodes.iter().all(|node| node.health >= Health::Fenced) { Ink::Fault } else { Ink::Muted };
+        // Text is drawn over the scene, so it would show through another row of racks or a stack of replicas.
+        let is_in_sight = |_: &Inscription| {
+            placed.place.row == 0 && scene.staging.formation == Formation::Row
+                || matches!(pick(scene, &projection.ray(at)), Some((Thing::Rack(id) | Thing::Leaf(id), _)) if id == rack.id)
+        };
+        let name = Inscription::new(at, (0.5 * width).max(10.0).min(fitting), rack.name.to_string(), ink);
+        all.extend(name.filter(is_in_sight));
     }
 }
 

@@ -15,10 +15,9 @@ use crate::scene_state::{Health, Node, Rack, SceneState, Waiting};
 fn hidden_items_are_counted() {
     let job = |id| Waiting { job: JobId(id), color: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
     let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
-    let labels = labels(&scene);
-    let drawn = labels.iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
-    let more = labels.iter().find(|l| l.kind == LabelKind::More).map(|l| l.text.clone());
-    assert_eq!(more, Some(format!("and {} more", 369 - drawn)));
+    let drawn =
+        labels(&scene).iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
+    assert_eq!(pile_labels(&scene)[0].text, format!("+{} more", 369 - drawn));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use glam::{Vec3, vec2, vec3};
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{counted, ordinal};
+use switchyard_actions::words::{counted, grouped, ordinal};
 use switchyard_model::{JobId, NodeId};
 use switchyard_sim::StallCause;
 
@@ -12,12 +12,13 @@ use super::dimensions::RACK;
 use super::face::RELIEF;
 use super::hall::Hall;
 use super::hardware_labels::Callout;
-use super::lane::{self, Lane, lane_blocks};
+use super::lane::{self, Block, Lane, lane_blocks, pile_blocks};
 use super::nvl72;
 use super::pick::Bounds;
 use super::racks::{FloorPlan, PlacedRack, Showing, full_racks, placed_racks};
 use super::services::service_bounds;
 use crate::scene_state::{Health, Node, Rack, SceneState, Service, ServiceKind, ServiceState};
+use crate::staging::Staging;
 use crate::words::score_text;
 
 /// The label of the signal at the front of the queue.
@@ -58,7 +59,7 @@ pub enum LabelKind {
     Position,
     /// First place in the queue.
     Head,
-    /// The number of pending jobs that aren't drawn.
+    /// The number of jobs in the pile at the end of the queue.
     More,
     /// Names of the services, and what is wrong with them.
     Services,
@@ -105,7 +106,6 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
     far_rows(scene, &mut out);
 
     queue_positions(scene, &mut out);
-    out.extend(rest_of_queue(scene));
     out
 }
 
@@ -139,18 +139,25 @@ pub fn circled_jobs(scene: &SceneState, jobs: &[JobId]) -> Option<Label> {
     let mut blocks = lane_blocks(scene);
     blocks.retain(|block| jobs.contains(&block.job));
     // The circles come and go, so the label has one place and one wording.
-    let (middle, text) = (blocks.first().map(|_| lane::LENGTH / 2.0)?, "Circled jobs would have started");
-    Some(Label::new(below_lane(scene, middle), text, LabelKind::Circled))
+    let middle = blocks.first().map(|_| Lane::of(scene).length / 2.0)?;
+    Some(Label::new(
+        below_lane(scene, middle),
+        "With backfill, the circled jobs would have started by now",
+        LabelKind::Circled,
+    ))
 }
 
 fn below_lane(scene: &SceneState, along: f32) -> Vec3 {
     Lane::of(scene).pose(along).world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene)))
 }
 
-/// A point that the camera has to include, so that a script's scores fit below their jobs.
-pub(super) fn score_room(scene: &SceneState) -> Option<Vec3> {
-    let depth = if FloorPlan::of(scene).is_tiered() { 0.0 } else { 0.3 + clearance(scene) };
-    scene.staging.has_score_room.then(|| below_lane(scene, lane::LENGTH / 2.0) - Vec3::Y * depth)
+/// A point that the camera has to include, so that the labels fit below the queue.
+pub(super) fn room_below_queue(scene: &SceneState) -> Option<Vec3> {
+    let Staging { has_score_room, has_large_queue, .. } = scene.staging;
+    let depth =
+        if has_score_room && !FloorPlan::of(scene).is_tiered() { 0.3 + clearance(scene) } else { 0.0 };
+    (has_score_room || has_large_queue)
+        .then(|| below_lane(scene, Lane::of(scene).length / 2.0) - Vec3::Y * depth)
 }
 
 /// The labels of the first screen, which also name the parts of the scene.
@@ -209,7 +216,7 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
         let lane = Lane::of(scene);
         out.push(Label::new(
             // Add a job is at the very end of the lane.
-            below_lane(scene, lane::LENGTH - if scene.staging.is_narrow { 1.6 } else { 0.9 }),
+            below_lane(scene, lane.length - if scene.staging.is_narrow { 1.6 } else { 0.9 }),
             "Job queue",
             LabelKind::Aside,
         ));
@@ -260,7 +267,7 @@ pub fn reservation(scene: &SceneState) -> Option<Callout> {
         // In a snapshot, only the forecast says when a job is expected to start.
         format!("Reserved for {whom} from {}", kept.from)
     } else if kept.may_move {
-        format!("Reserved for {whom}, expected to start at {}", kept.from)
+        format!("Reserved for {whom}, which should start by {}", kept.from)
     } else {
         format!("Reserved for {whom}, which starts by {}", kept.from)
     };
@@ -400,12 +407,16 @@ pub fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
     }
 }
 
-/// A label for the pending jobs that don't fit in the queue lane.
-pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
-    let blocks = lane_blocks(scene);
-    let more =
-        scene.pending.checked_sub(blocks.len()).filter(|more| *more > 0 && !scene.staging.hides_queue)?;
-    let end = blocks.last().map_or(0.0, |block| block.along + block.size.x / 2.0);
-    let at = Lane::of(scene).pose(end).world(Vec3::Y * 0.55);
-    Some(Label::new(at, format!("and {more} more"), LabelKind::More))
+/// The number of jobs in the pile, at each of its possible places: above the pile, or else beyond its far end.
+pub fn pile_labels(scene: &SceneState) -> Vec<Label> {
+    let (lane, cubes) = (Lane::of(scene), pile_blocks(scene));
+    let Some(first) = cubes.first() else { return Vec::new() };
+    let last = cubes.iter().map(|cube| cube.along).fold(0.0, f32::max);
+    let top = |cube: &Block| cube.pose.world(Vec3::Y * cube.size.y).y;
+    let above =
+        lane.pose(first.along.midpoint(last)).at.with_y(0.03 + cubes.iter().map(top).fold(0.0, f32::max));
+    let text = format!("+{} more", grouped((scene.pending.max(scene.queue.len()) - lane.places) as u64));
+    [above, lane.pose(last + 0.42).world(Vec3::Y * 0.12)]
+        .map(|at| Label::new(at, &text, LabelKind::More))
+        .into()
 }

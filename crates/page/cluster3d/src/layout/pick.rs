@@ -6,7 +6,7 @@ use switchyard_actions::thing::Thing;
 use super::chain;
 use super::control::replica_bounds;
 use super::dimensions::{SPINE, SPINES};
-use super::lane::{Lane, lane_blocks};
+use super::lane::{Lane, queue_blocks, unsubmitted_blocks};
 use super::parts::{hardware_bounds, pick_hardware, slots_of_job};
 use super::pose::Pose;
 use super::racks::spine_poses;
@@ -74,7 +74,7 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
     for replica in &scene.replicas {
         offer(Thing::Replica(replica.id), replica_bounds(replica).hit(ray));
     }
-    for block in lane_blocks(scene) {
+    for block in queue_blocks(scene) {
         offer(Thing::Job(block.job), block.bounds().hit(ray));
     }
     for (i, pose) in spine_poses(scene.spines.len()).into_iter().enumerate() {
@@ -106,7 +106,7 @@ pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         | Thing::Part(_) => hardware_bounds(scene, thing),
         Thing::Replica(id) => scene.replica(id).map(replica_bounds),
         Thing::Job(id) => {
-            let mut blocks = lane_blocks(scene).into_iter().chain(super::lane::unsubmitted_blocks(scene));
+            let mut blocks = queue_blocks(scene).into_iter().chain(unsubmitted_blocks(scene));
             Some(blocks.find(|block| block.job == id)?.bounds())
         }
         Thing::Spine(i) => {
@@ -137,7 +137,7 @@ pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         let middle = ((low + high) / 2.0).with_y(low.y);
         Some(Bounds { pose: Pose::upright(middle), size: high - low })
     };
-    let at_the_end = || Some(lane_blocks(scene).pop()?.bounds());
+    let at_the_end = || Some(queue_blocks(scene).pop()?.bounds());
     bounds_of(scene, thing).or_else(|| around(slots_of_job(scene, job))).or_else(at_the_end)
 }
 
@@ -207,7 +207,7 @@ mod tests {
     #[test]
     fn the_queue_and_the_empty_floor() {
         let scene = scene();
-        let block = lane_blocks(&scene)[0];
+        let block = queue_blocks(&scene)[0];
         assert_eq!(pick(&scene, &down(block.pose.at)).map(|hit| hit.0), Some(Thing::Job(JobId(9))));
         assert_eq!(pick(&scene, &down(Vec3::new(9.0, 0.0, 9.0))), None);
     }

@@ -14,7 +14,7 @@ use super::paths::Way;
 use super::projection::Projection;
 use super::{cut, home, inscriptions, lane, legacy_camera, parts, pick, racks};
 use crate::scene_builder::SceneBuilder;
-use crate::scene_state::{Passes, SceneState};
+use crate::scene_state::{Passes, SceneState, Waiting};
 use crate::staging::Formation;
 use crate::staging::Shot;
 
@@ -54,7 +54,9 @@ fn the_racks_stand_upright_across_the_page_and_every_log_cell_is_numbered() {
     assert!((corners[0].x - corners[2].x).abs() < 0.01, "{corners:?}");
     assert!((900.0..960.0).contains(&(FREE.x - 2.0 * corners[0].x)), "{corners:?}");
     let written = inscriptions::inscriptions(&scene, &projection);
-    assert_eq!(written.iter().filter(|text| text.size >= 12.0).count(), 5 * 5);
+    assert_eq!(written.iter().filter(|text| text.size >= 12.0).count(), 5 * 5 + 8);
+    let names = written.iter().map(|text| text.text.as_str()).filter(|text| text.starts_with('R'));
+    assert_eq!(Vec::from_iter(names), ["R1", "R2", "R3", "R4", "R5", "R6", "R7", "R8"]);
 }
 
 #[test]
@@ -80,9 +82,29 @@ fn in_a_partition_the_cells_of_each_side_line_up() {
 #[test]
 fn queue_blocks_do_not_overlap_and_grow_with_the_time_limit() {
     let blocks = lane::lane_blocks(&scene());
-    assert_eq!((blocks.len(), blocks[0].gpus), (5, 32));
+    assert_eq!((blocks.len(), blocks[0].gpus), (12, 32));
     for pair in blocks.windows(2) {
         assert!(pair[1].along - pair[0].along > pair[0].size.x && pair[1].size.y > pair[0].size.y);
+    }
+}
+
+#[test]
+fn a_longer_queue_never_looks_shorter_whatever_the_sizes_of_its_jobs() {
+    let mut scene = scene();
+    for is_phone in [false, true] {
+        scene.staging.stacks_racks = is_phone;
+        let mut reach = |count: usize, nodes, slots_per_node| {
+            let job = |id| Waiting { job: JobId(id as u64), color: 0, nodes, slots_per_node, limit_min: 60 };
+            scene.queue = (0..count).map(job).collect();
+            let blocks = lane::queue_blocks(&scene);
+            assert_eq!(blocks.len(), count);
+            let end = blocks.iter().map(lane::Block::end).fold(0.0, f32::max);
+            assert!(end <= lane::Lane::of(&scene).length);
+            end
+        };
+        for count in 0..60 {
+            assert!(reach(count, 8, 8) <= reach(count + 1, 1, 1) + 1e-4, "{count}");
+        }
     }
 }
 

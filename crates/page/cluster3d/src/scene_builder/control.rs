@@ -15,10 +15,11 @@ fn last_index(replica: &SimReplica) -> u64 {
     replica.raft().map_or(replica.disk().durable_index(), |raft| raft.log().last_index())
 }
 
-/// The log index of the first visible cell. The cells follow the end of the longest log, but hold still around an entry that the
-/// replicas disagree on.
-pub(super) fn first_index(world: &World) -> u64 {
-    let last = match LogConflict::stranded(world).or_else(|| LogConflict::just_replaced(world)) {
+/// The log index of the first visible cell. The cells follow the end of the longest log, but may hold still around an entry that
+/// the replicas disagree on.
+pub(super) fn first_index(world: &World, staging: Staging) -> u64 {
+    let conflict = || LogConflict::stranded(world).or_else(|| LogConflict::just_replaced(world));
+    let last = match staging.holds_conflict.then(conflict).flatten() {
         Some(conflict) => conflict.index + 1,
         None => world.replicas().iter().map(last_index).max().unwrap_or(0),
     };

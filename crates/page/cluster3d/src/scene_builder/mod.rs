@@ -4,6 +4,7 @@ mod control;
 mod footprint;
 mod hardware;
 mod parted;
+mod queue;
 mod traffic;
 
 use std::sync::Arc;
@@ -25,18 +26,15 @@ use switchyard_sim::{Endpoint, Event, Flight, JobRecord, JobState, MessageKind, 
 use crate::glow::Glow;
 use crate::job_colors::JobColors;
 use crate::layout::control::line_up;
-use crate::layout::lane::lane_blocks;
-use crate::queries::{has_new_term, unaccepted};
+use crate::queries::has_new_term;
 use crate::reservation::first_reservation;
 use crate::scene_state::{
     Animation, Feed, HeadReservation, Health, Kind, LOADING_STEPS, Message, Node, Phase, Rack, Run,
-    SceneState, ServiceState, Signal, Slot, Tint, Waiting,
+    SceneState, ServiceState, Signal, Slot, Tint,
 };
 use crate::services::services;
 use crate::staging::Staging;
 
-/// Maximum number of jobs drawn in the queue lane. The rest are shown as a count.
-const QUEUE_SHOWN: usize = 14;
 /// Maximum number of new animations per frame. More would be impossible to follow.
 const ANIMATIONS_SHOWN: usize = 4;
 /// The number of messages per node and frame at which a rack's link reaches full brightness.
@@ -108,7 +106,7 @@ impl SceneBuilder {
         let glows = self.racks.lights().fold(0.0f32, f32::max);
         let mut animations = self.starts(world);
         animations.extend(self.losses(world, messages));
-        let (queue, staging, first_index) = (self.queue(world), self.staging, control::first_index(world));
+        let (staging, first_index) = (self.staging, control::first_index(world, self.staging));
         self.stalls = world.stalls().collect();
         let awaited = self.awaited.clone().or_else(|| staging.shows_gap.then(|| first_reservation(world))?);
         let mut services = services(world);
@@ -143,8 +141,8 @@ impl SceneBuilder {
             passes: reference.and_then(|from| passes(world, from)),
 
             spines: Vec::new(),
-            scores: scores(world, &queue),
-            queue,
+            scores: Vec::new(),
+            queue: self.queue(world),
             unsubmitted: self.unsubmitted(world),
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
@@ -158,6 +156,7 @@ impl SceneBuilder {
         };
         line_up(&mut scene);
         self.pin_job(world, &mut scene);
+        scene.scores = queue::scores(world, &scene.queue);
         for run in scene.hardware.instances.iter_mut().filter_map(|instance| instance.run.as_mut()) {
             if self.stalls.iter().any(|stall| stall.job == run.job) {
                 run.phase = Phase::Stuck;
@@ -300,43 +299,6 @@ impl SceneBuilder {
             .unwrap_or_else(|| self.job_colors.in_world(world, record))
     }
 
-    fn queue(&self, world: &World) -> Vec<Waiting> {
-        let waiting =
-            |record: &JobRecord| footprint::waiting(world, &record.spec, self.color_of(world, record));
-        let most = if self.staging.pane.is_some() { 2 * QUEUE_SHOWN } else { QUEUE_SHOWN };
-        match world.plan() {
-            Some(plan) => {
-                let jobs = plan.waiting.iter().filter_map(|waiting| world.cluster_state().job(waiting.job));
-                let jobs = jobs.filter(|record| record.state == JobState::Pending);
-                jobs.take(most).map(waiting).collect()
-            }
-            None => {
-                let jobs = world.pending_queue().iter().filter_map(|job| world.cluster_state().job(job));
-                jobs.take(most).map(waiting).collect()
-            }
-        }
-    }
-
-    /// Gives the last place in the lane to the pinned job, if it would be out of view.
-    fn pin_job(&self, world: &World, scene: &mut SceneState) {
-        let record = self.staging.pinned_job.and_then(|job| world.cluster_state().job(job));
-        let Some(record) = record.filter(|record| record.state == JobState::Pending) else { return };
-        let job = record.spec.id;
-        for ahead in (0..=lane_blocks(scene).len()).rev() {
-            if lane_blocks(scene).iter().any(|block| block.job == job) {
-                break;
-            }
-            scene.queue.truncate(ahead);
-            scene.queue.push(footprint::waiting(world, &record.spec, self.color_of(world, record)));
-        }
-        scene.scores = scores(world, &scene.queue);
-    }
-
-    fn unsubmitted(&self, world: &World) -> Vec<Waiting> {
-        let jobs = unaccepted(world).take(QUEUE_SHOWN);
-        jobs.map(|job| footprint::waiting(world, job, self.accounts().color_of(job))).collect()
-    }
-
     fn messages(&self, world: &World) -> Vec<Message> {
         let now = world.now();
         let progress = |flight: &Flight| {
@@ -462,12 +424,6 @@ fn health(world: &World, node: NodeId) -> Health {
             _ => Health::Up,
         },
     }
-}
-
-/// The script's priority for each queued job as of the last scheduling pass, so that they match the queue's order.
-fn scores(world: &World, queue: &[Waiting]) -> Vec<(JobId, f64)> {
-    let Some(leader) = world.leader().and_then(|(leader, _)| leader.controller()) else { return Vec::new() };
-    queue.iter().filter_map(|one| Some((one.job, leader.score_of(one.job, leader.planned_at())?))).collect()
 }
 
 fn signal(world: &World) -> Signal {

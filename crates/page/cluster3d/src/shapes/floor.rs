@@ -39,7 +39,7 @@ fn draw_lane(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Opt
         (!scene.staging.hides_queue).then(|| (Lane::of(scene), scene.signal)),
         |draw_list, shown| {
             let Some((lane, state)) = shown else { return };
-            let (pen, end) = (Pen::new(MaterialId::Track, 1.8).alpha(0.8), lane::LENGTH - 0.5);
+            let (pen, end) = (Pen::new(MaterialId::Track, 1.8).alpha(0.8), lane.length - 0.5);
             for side in [-0.5, 0.5] {
                 let edge = |from: f32, to: f32| -> Vec<Vec3> {
                     (0..=16_u8)

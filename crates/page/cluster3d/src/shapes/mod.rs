@@ -71,7 +71,7 @@ impl Selected {
     }
 }
 
-/// Pending jobs that have already started in the baseline. They are drawn with a dashed ring.
+/// Pending jobs that backfill would have started. They are drawn with a dashed ring.
 #[derive(Resource, Default, PartialEq)]
 pub struct Ringed(pub Vec<JobId>);
 

@@ -70,8 +70,10 @@ fn switches(draw_list: &mut DrawList, now: &DrawnState) {
     }
     for &Leaf { place, shape, traffic, cut, dead } in &now.leaves {
         let (rack, switch) = (Frame::from(place.pose), shape.top_switch());
-        let leaf = rack.moved(Vec3::Y * (switch.middle.y - switch.size.y / 2.0));
-        ports(draw_list, &leaf, switch.size.extend(shape.size.z), LEAF_PORTS, traffic);
+        // The ports leave room for the rack's name.
+        let row = switch.part(Vec2::X * 0.13, Vec2::new(0.86, 1.0));
+        let leaf = rack.moved((row.middle - Vec2::Y * row.size.y / 2.0).extend(0.0));
+        ports(draw_list, &leaf, row.size.extend(shape.size.z), LEAF_PORTS, traffic);
         if dead {
             draw_list.cross(&rack.moved(switch.point(0.04)), (0.16, 0.08), 0.035);
         }

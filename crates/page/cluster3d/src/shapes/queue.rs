@@ -1,4 +1,4 @@
-//! Pending jobs: pallets on their lane, in priority order.
+//! Pending jobs: pallets on their lane in priority order, and the pile behind them.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use switchyard_model::JobId;
 use super::draw_list::{DrawList, Frame, Opacity, Pen};
 use super::flights::fly;
 use super::{Animating, CurrentScene, Hovered, ReducedMotion, Ringed};
-use crate::layout::lane::{Block, GPU, Lane, PALLET, lane_blocks, unsubmitted_blocks};
+use crate::layout::lane::{Block, Lane, PALLET, queue_blocks, unsubmitted_blocks};
 use crate::palette::MaterialId;
 use crate::render::{Picture, Zone};
 
@@ -24,24 +24,23 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, draw.in_set(Animating).after(fly));
 }
 
-/// Each job's last drawn position in the queue lane, in meters from the gate.
+/// Where each job was last drawn: its distance from the front of the queue, and its width.
 #[derive(Resource, Default)]
 pub(super) struct LanePlaces {
-    now: BTreeMap<JobId, f32>,
+    now: BTreeMap<JobId, Vec2>,
     /// The places just before a job last left the lane.
-    earlier: BTreeMap<JobId, f32>,
+    earlier: BTreeMap<JobId, Vec2>,
 }
 
 impl LanePlaces {
-    /// A job's last drawn position, if any.
-    fn of(&self, job: JobId) -> Option<f32> {
-        self.now.get(&job).copied()
-    }
-
-    /// A job's last drawn position, even if it has just left the queue.
+    /// A job's last distance from the front, even if it has just left the queue.
     pub(super) fn last_of(&self, job: JobId) -> Option<f32> {
-        self.of(job).or(self.earlier.get(&job).copied())
+        self.now.get(&job).or(self.earlier.get(&job)).map(|place| place.x)
     }
+}
+
+const fn place_of(block: &Block) -> Vec2 {
+    Vec2::new(block.along, block.size.x)
 }
 
 #[derive(Default)]
@@ -64,15 +63,14 @@ fn draw(
     if view.is_at_rest && !scene.is_changed() && !hovered.is_changed() && !ringed.is_changed() {
         return;
     }
-    let (lane, blocks) = (Lane::of(&scene.0), lane_blocks(&scene.0));
+    let (lane, blocks) = (Lane::of(&scene.0), queue_blocks(&scene.0));
     let lifted = match hovered.0 {
         Some(Thing::Job(job)) => Some(job),
         _ => None,
     };
     let same = view.drawn.as_ref().is_some_and(|drawn| drawn.0 == blocks && drawn.1 == lifted);
 
-    let settled =
-        blocks.iter().all(|block| places.of(block.job).is_some_and(|at| (at - block.along).abs() < 1e-4));
+    let settled = blocks.iter().all(|block| places.now.get(&block.job) == Some(&place_of(block)));
     let unsubmitted = unsubmitted_blocks(&scene.0);
     view.is_at_rest = same && settled && unsubmitted == view.unsubmitted && !ringed.is_changed();
     if view.is_at_rest {
@@ -82,17 +80,27 @@ fn draw(
     let share = 1.0 - (-seconds * 3.5 / CLOSE_UP).exp();
     let mut now = BTreeMap::new();
     let mut draw_list = DrawList::default();
-    for block in &blocks {
+    let (pallets, pile) = blocks.split_at(blocks.len().min(lane.places));
+    let lift = |block: &Block| Vec3::Y * if lifted == Some(block.job) { LIFT } else { 0.0 };
+    for block in pallets {
+        let goal = place_of(block);
         // A new job comes in from the left.
-        let before = places.of(block.job).unwrap_or(block.along + 0.8);
-        let missing = block.along - before;
-        let along = if missing.abs() < 0.003 { block.along } else { before + missing * share };
-        now.insert(block.job, along);
-        let lift = if lifted == Some(block.job) { LIFT } else { 0.0 };
-        let frame = Frame::from(lane.pose(along)).moved(Vec3::Y * lift);
-        draw_block(&mut draw_list, &frame, block);
+        let before = places.now.get(&block.job).copied().unwrap_or(goal + Vec2::X * 0.8);
+        let place = if before.abs_diff_eq(goal, 0.003) { goal } else { before.lerp(goal, share) };
+        now.insert(block.job, place);
+        let (foot, block) =
+            (Frame::from(lane.pose(place.x)), Block { size: block.size.with_x(place.y), ..*block });
+        draw_block(&mut draw_list, &foot.moved(lift(&block)), &block);
         if ringed.0.contains(&block.job) {
-            draw_ring(&mut draw_list, &Frame::from(lane.pose(along)), block);
+            draw_ring(&mut draw_list, &foot, &block);
+        }
+    }
+    for cube in pile {
+        now.insert(cube.job, place_of(cube));
+        let foot = Frame::from(cube.pose);
+        draw_list.block(&foot.moved(lift(cube)), cube.size, 0.012, material(cube));
+        if cube.pose.at.y <= 0.0 {
+            draw_on_floor(&mut draw_list, &foot, cube);
         }
     }
     for block in &unsubmitted {
@@ -101,7 +109,7 @@ fn draw(
     }
     view.unsubmitted = unsubmitted;
     let before = std::mem::replace(&mut places.now, now);
-    if before.keys().any(|job| places.of(*job).is_none()) {
+    if before.keys().any(|job| !places.now.contains_key(job)) {
         places.earlier = before;
     }
     picture.print(&mut view.zone, &draw_list);
@@ -120,24 +128,24 @@ fn draw_ring(draw_list: &mut DrawList, foot: &Frame, block: &Block) {
 
 /// A pallet with one column for each GPU.
 fn draw_block(draw_list: &mut DrawList, frame: &Frame, block: &Block) {
-    draw_list.shadow(frame, block.size - 0.03);
+    draw_on_floor(draw_list, frame, block);
     draw_list.block(&frame.moved(Vec3::Y * 0.01), block.size.with_y(PALLET - 0.01), 0.011, MaterialId::Rack);
-    for gpu in 0..block.gpus {
-        draw_list.block(
-            &frame.moved(block.column(gpu)),
-            Vec3::new(GPU, block.size.y - PALLET, GPU),
-            0.009,
-            if block.is_dimmed {
-                MaterialId::DimmedBlock(block.color)
-            } else {
-                MaterialId::Block(block.color)
-            },
-        );
+    for (foot, size) in (0..block.gpus).map(|gpu| block.column(gpu)) {
+        draw_list.block(&frame.moved(foot), size, 0.115 * size.x, material(block));
     }
+}
+
+/// A block's shadow and reflection.
+fn draw_on_floor(draw_list: &mut DrawList, frame: &Frame, block: &Block) {
+    draw_list.shadow(frame, block.size - 0.03);
     draw_list.reflections.push(frame.moved(Vec3::Z * 0.3).glow(
         block.size.xz(),
         0.14,
         MaterialId::Run(block.color),
         Opacity(0.0, 0.16),
     ));
+}
+
+const fn material(block: &Block) -> MaterialId {
+    if block.is_dimmed { MaterialId::DimmedBlock(block.color) } else { MaterialId::Block(block.color) }
 }

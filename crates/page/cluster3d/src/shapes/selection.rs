@@ -1,12 +1,15 @@
 //! The outlines of what is selected or pointed at. A running job is outlined on each of its GPUs.
 
+use std::f32::consts::FRAC_PI_2;
+
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
 
-use super::draw_list::{CachedZone, Frame, Pen};
+use super::draw_list::{CachedZone, Pen};
 use super::{Animating, CurrentScene, Selected};
+use crate::layout::dimensions::REPLICA;
 use crate::layout::parts::slots_of_job;
-use crate::layout::pick::bounds_of;
+use crate::layout::pick::{Bounds, bounds_of};
 use crate::layout::pose::Pose;
 use crate::palette::MaterialId;
 use crate::scene_state::SceneState;
@@ -37,23 +40,52 @@ fn draw(scene: Res<CurrentScene>, selected: Res<Selected>, mut zone: CachedZone<
     show_outlines(&mut zone, outlines, MaterialId::Selected);
 }
 
-/// A bounding box, as the pose of its base and its size.
+/// A rectangle, as the pose of its base and its size. It lies flat if it has no height, and is upright otherwise.
 pub type Outline = (Pose, Vec3);
 
+/// Draws each as a glowing frame with round corners.
 pub fn show_outlines(zone: &mut CachedZone<Vec<Outline>>, all: Vec<Outline>, material: MaterialId) {
     zone.show(all, |draw_list, all| {
         for &(pose, size) in all {
-            draw_list.outline(&Frame::from(pose), size, Pen::new(material, 1.9));
+            let (up, middle) =
+                if size.y > 0.0 { (Vec3::Y, size.with_x(0.0) / 2.0) } else { (Vec3::Z, Vec3::ZERO) };
+            let half = Vec2::new(size.x, size.dot(up)) / 2.0;
+            let radius = (0.3 * half.min_element()).min(0.05);
+            let point = |step: u8| {
+                let (corner, turn) = (f32::from(step / 4), f32::from(step % 4) / 3.0);
+                let center = Vec2::from_angle((corner + 0.5) * FRAC_PI_2).signum() * (half - radius);
+                let at = center + radius * Vec2::from_angle((corner + turn) * FRAC_PI_2);
+                pose.world(middle + Vec3::X * at.x + up * at.y)
+            };
+            let points: Vec<Vec3> = (0..=16).map(point).collect();
+            draw_list.path(&points, Pen::new(material, 7.0).alpha(0.16));
+            draw_list.path(&points, Pen::new(material, 2.2));
         }
     });
 }
 
-/// The outline boxes of an object. A running job has one per GPU.
+/// The outlines of an object, on the side that the visitor looks at. A running job has one per GPU.
 pub fn outlines(scene: &SceneState, thing: Thing) -> Vec<Outline> {
-    let margin = Vec3::splat(0.02);
-    let boxes = match (bounds_of(scene, thing), thing) {
+    const MARGIN: f32 = 0.015;
+    let own = bounds_of(scene, thing);
+    let boxes = match (own, thing) {
         (None, Thing::Job(job)) => slots_of_job(scene, job),
+        // The crown stays outside.
+        (Some(bounds), Thing::Replica(_)) => vec![Bounds { size: REPLICA, ..bounds }],
         (bounds, _) => bounds.into_iter().collect(),
     };
-    boxes.iter().map(|bounds| (bounds.pose.child(Vec3::Y * -margin.y / 2.0), bounds.size + margin)).collect()
+    let outline = |&Bounds { pose, size }: &Bounds| {
+        let flat =
+            |height: f32, margin: f32| (pose.child(Vec3::Y * height), (size + 2.0 * margin).with_y(0.0));
+        match thing {
+            Thing::Job(_) if own.is_some() => flat(MARGIN, 2.0 * MARGIN),
+            // An open node is seen from above.
+            _ if scene.hardware.open.is_some() && size.z > size.y => flat(size.y, MARGIN / 2.0),
+            _ => (
+                pose.child(Vec3::new(0.0, -MARGIN, size.z / 2.0 + MARGIN)),
+                (size + 2.0 * MARGIN).with_z(0.0),
+            ),
+        }
+    };
+    boxes.iter().map(outline).collect()
 }

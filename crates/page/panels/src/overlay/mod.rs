@@ -43,6 +43,8 @@ pub struct Overlay {
     /// The controls and panels that reach into the scene.
     controls: Vec<Rect>,
     labels: Vec<Rect>,
+    /// What is written on the objects. A rack that carries its name needs no label with it.
+    inscribed: Vec<String>,
     /// How many more labels may point at something.
     remaining: usize,
     /// The follower of each arrow between replicas, and the point on the arrow that gets its label.
@@ -73,6 +75,7 @@ impl Overlay {
             holds_places: false,
             controls,
             labels: Vec::new(),
+            inscribed: Vec::new(),
             limit,
             remaining: limit,
             arrows: Vec::new(),

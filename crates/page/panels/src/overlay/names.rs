@@ -38,6 +38,7 @@ impl Overlay {
     pub fn names(&mut self, labels: &[ScreenLabel], palette: Palette) -> Vec<(String, Rect)> {
         let mut candidates: Vec<Placed> = labels
             .iter()
+            .filter(|label| label.kind != LabelKind::Rack || !self.inscribed.contains(&label.words))
             .filter_map(|label| {
                 // A part that is too small for "NVSwitch 2" may have room for "2".
                 let last_word =
@@ -49,7 +50,7 @@ impl Overlay {
         candidates.sort_by_key(|label| match label.kind {
             LabelKind::Trouble(_) => 0,
             LabelKind::Leader | LabelKind::Head => 1,
-            LabelKind::Replica | LabelKind::More => 2,
+            LabelKind::Replica => 2,
             _ => 3,
         });
         let mut shown: Vec<(String, Rect)> = Vec::new();
@@ -72,6 +73,7 @@ impl Overlay {
         for Inscription { at, size, text, ink } in inscriptions {
             let color = match ink {
                 Ink::Light => colors.text,
+                Ink::Muted => colors.muted,
                 Ink::Dark => colors.on_term,
                 Ink::Gold => colors.accent,
                 Ink::Fault => colors.bad,
@@ -91,6 +93,7 @@ impl Overlay {
                     painter.galley(rect.min, galley, color);
                 }
                 self.labels.push(letters);
+                self.inscribed.push(text.clone());
             }
         }
     }
@@ -101,7 +104,8 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
     let (painter, free, kind, at) = (&overlay.painter, overlay.free, label.kind, label.at);
     let font = match kind {
         LabelKind::Majority | LabelKind::Minority if free.width() > 700.0 => medium_font(16.0),
-        LabelKind::Leader | LabelKind::Replica | LabelKind::Head => strong_font(14.0),
+        LabelKind::More if free.width() > 700.0 => strong_font(17.0),
+        LabelKind::Leader | LabelKind::Replica | LabelKind::Head | LabelKind::More => strong_font(14.0),
         // These are written on an object, and shrink with it.
         LabelKind::OnPart(_) | LabelKind::Trouble(_) => {
             strong_font(if label.room > 52.0 { 14.0 } else { 12.0 })
@@ -123,8 +127,12 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
         LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
         LabelKind::More | LabelKind::Services | LabelKind::Circled => centered.translate(vec2(
             (free.left() + 4.0 - centered.left()).max(0.0) + (free.right() - 4.0 - centered.right()).min(0.0),
-            // The circles reach below their jobs.
-            if kind == LabelKind::Circled { 5.0 } else { 0.0 },
+            match kind {
+                // The circles reach below their jobs.
+                LabelKind::Circled => 5.0,
+                LabelKind::More => -4.0 - size.y / 2.0,
+                _ => 0.0,
+            },
         )),
         LabelKind::Position => centered.expand2(vec2(3.0, 0.0)),
         LabelKind::Part | LabelKind::Rack | LabelKind::Head | LabelKind::Majority | LabelKind::Minority => {
@@ -198,7 +206,7 @@ fn show(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors) 
         LabelKind::OnPart(Surface::Job(color)) => {
             ink_on(UiColors::of_theme(egui::Theme::Dark).job(palette, *color))
         }
-        LabelKind::Replica | LabelKind::Majority | LabelKind::Head => colors.text,
+        LabelKind::Replica | LabelKind::Majority | LabelKind::Head | LabelKind::More => colors.text,
         _ => colors.muted,
     };
     let anchor = match kind {

@@ -7,8 +7,8 @@ use switchyard_model::{JobId, NodeId};
 use super::caption::Anchor;
 use crate::layout::control::{cell_bounds, replica_bounds};
 use crate::layout::face::RELIEF;
-use crate::layout::labels::rest_of_queue;
-use crate::layout::lane::lane_blocks;
+use crate::layout::labels::pile_labels;
+use crate::layout::lane::queue_blocks;
 use crate::layout::nvl72;
 use crate::layout::parts::rack_bounds;
 use crate::layout::pick::{Bounds, bounds_of};
@@ -18,7 +18,7 @@ use crate::scene_state::{Health, LOG_CELLS, Node, SceneState};
 
 const MOST_SUBJECTS: usize = 24;
 
-/// The box around an anchor. A pending job that is too far back to be drawn is at the end of the queue.
+/// The box around an anchor. A pending job that is too far back to be drawn is on top of the pile.
 pub fn anchor_bounds(scene: &SceneState, anchor: Anchor) -> Option<Bounds> {
     let point = |at| Bounds { pose: Pose::upright(at), size: Vec3::ZERO };
     match anchor {
@@ -34,7 +34,7 @@ pub fn anchor_bounds(scene: &SceneState, anchor: Anchor) -> Option<Bounds> {
         Anchor::Thing(thing) => {
             let highest = boxes(scene, thing).into_iter().max_by(|a, b| a.pose.at.y.total_cmp(&b.pose.at.y));
             let is_job = matches!(thing, Thing::Job(_));
-            highest.or_else(|| rest_of_queue(scene).filter(|_| is_job).map(|label| point(label.at)))
+            highest.or_else(|| pile_labels(scene).first().filter(|_| is_job).map(|label| point(label.at)))
         }
     }
 }
@@ -61,7 +61,7 @@ pub fn scenery_bounds(scene: &SceneState) -> Vec<Bounds> {
         pose: pose.child(Vec3::Z * size.z / 2.0),
         size: size.with_z(0.0),
     });
-    let jobs = lane_blocks(scene).into_iter().map(|block| block.bounds());
+    let jobs = queue_blocks(scene).into_iter().map(|block| block.bounds());
     racks.chain(jobs).collect()
 }
 

@@ -151,7 +151,7 @@ const fn about_health(health: Health) -> (&'static str, &'static str) {
             "The question mark means that this node's heartbeats have stopped. It may be dead or just unreachable.",
         ),
         Health::Fenced => {
-            ("Fenced node", "The railing means that this node's lease has expired, so it must not run jobs.")
+            ("Fenced node", "The padlock means that this node's lease has expired, so it must not run jobs.")
         }
         Health::Draining => (
             "Draining node",

@@ -28,7 +28,10 @@ pub(super) fn draw(draw_list: &mut DrawList, node: &NodeFace<'_>) {
             let foot = frame.moved(face.part(Vec2::new(x, -0.5), Vec2::ZERO).point(0.14 * scale));
             cone(draw_list, &foot, scale, node.node.health == Health::Draining);
         }
-        Health::Fenced => fence(draw_list, frame, face),
+        Health::Fenced => {
+            draw_list.border(frame, face, RELIEF, Pen::new(MaterialId::Bad, 1.3).alpha(0.55));
+            padlock(draw_list, &middle.moved(Vec3::Y * 0.05 * face.size.y).scaled(scale));
+        }
         Health::Down => {
             let ([cross, _], reach) =
                 (node.face.countdown(), 0.055 * scale.max(0.8) * ease_out(node.view.fall));
@@ -129,15 +132,13 @@ fn cone(draw_list: &mut DrawList, at: &Frame, scale: f32, is_hollow: bool) {
     }
 }
 
-/// A railing in front of the face.
-fn fence(draw_list: &mut DrawList, frame: &Frame, face: &Patch) {
-    let point = |x: f32, y: f32| frame.point(face.part(Vec2::new(x, y), Vec2::ZERO).point(DEPTH));
-    for y in [-0.2, 0.12] {
-        draw_list.bar(point(-0.48, y), point(0.48, y), frame.length(0.016), MaterialId::Lamp);
-    }
-    for x in (-4..=4_i8).map(|post| 0.11 * f32::from(post)) {
-        draw_list.bar(point(x, -0.48), point(x, 0.26), frame.length(0.016), MaterialId::Lamp);
-    }
+/// A padlock on a dark disk.
+fn padlock(draw_list: &mut DrawList, at: &Frame) {
+    let layer = |y: f32, z: f32| at.moved(Vec3::new(0.0, y, z));
+    draw_list.dial(&layer(0.0, -0.02), (0.0, 0.165), 1.0, MaterialId::DeadPanel);
+    draw_list.dial(&layer(0.042, -0.01), (0.034, 0.058), 1.0, MaterialId::Bad);
+    draw_list.rectangle(&layer(-0.035, 0.0), Vec2::new(0.165, 0.12), MaterialId::Bad);
+    draw_list.dial(&layer(-0.035, 0.01), (0.0, 0.02), 1.0, MaterialId::DeadPanel);
 }
 
 /// A link that ends on both sides of a bar.
