@@ -74,7 +74,7 @@ test("Details' tables have rows and headings, and the focus stays in one when it
   const table = page.getByRole('table');
   const { pending, running } = await visited.state();
   assert.equal(await table.getAttribute('aria-rowcount'), String(1 + pending + running));
-  assert.deepEqual(await table.getByRole('columnheader').allTextContents(), ['Job', 'Team', 'GPUs', 'State', 'Reason']);
+  assert.deepEqual(await table.getByRole('columnheader').allTextContents(), ['Job', 'Team', 'GPUs', 'Waited', 'Reason']);
   assert.equal(await table.getByRole('row').nth(2).getByRole('cell').count(), 4);
 
   const second = table.getByRole('rowheader').nth(1).getByRole('button');

@@ -20,7 +20,7 @@ use crate::control::{paint_note, paint_selection, paint_text, take_left, text_wi
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::table::{
-    INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, plain_heading, read_cell, row_button,
+    INSET, SelectedRow, heading_row, paint_cell, paint_divider, plain_heading, read_cell, row_button,
     row_height, rows_ui,
 };
 use crate::tooltip::HasTooltip;
@@ -36,10 +36,9 @@ enum Field {
     Job,
     Team,
     Size,
-    State,
+    Wait,
     Priority,
     Limit,
-    Wait,
     Start,
     Reason,
 }
@@ -53,7 +52,7 @@ impl Field {
             Field::Limit => Column::Limit,
             Field::Wait => Column::Wait,
             Field::Start => Column::Start,
-            Field::State | Field::Priority | Field::Reason => return None,
+            Field::Priority | Field::Reason => return None,
         })
     }
 
@@ -63,10 +62,12 @@ impl Field {
             Field::Job => ("Job", "The job's ID or name"),
             Field::Team => ("Team", "The account that the job is charged to"),
             Field::Size => (queue.units_heading(), "The total that the job requests"),
-            Field::State => ("State", "A stuck job holds its nodes without making progress"),
             Field::Priority => ("Priority", "The scheduler considers jobs with a higher priority first"),
             Field::Limit => ("Time limit", "How long the job may run before it is stopped"),
-            Field::Wait => ("Pending for", "Time since the job was submitted or last requeued"),
+            Field::Wait => (
+                "Waited",
+                "Time since a pending job was submitted or last requeued. Other jobs show their state",
+            ),
             Field::Start => ("Est. start", EXPECTED),
             Field::Reason => ("Reason", "Why the job is stuck or pending"),
         }
@@ -80,10 +81,9 @@ impl Field {
             Field::Team if job.spec.account.is_empty() => job.spec.user.to_string(),
             Field::Team => job.spec.account.to_string(),
             Field::Size => grouped(job.units.into()),
-            Field::State => job.state.name().to_owned(),
             Field::Priority => pending.and_then(|row| row.priority).map(score_text).unwrap_or_default(),
             Field::Limit => pending.map_or_else(|| span(job.spec.limit), QueueRow::limit),
-            Field::Wait => pending.map(|row| row.waits(queue.now)).unwrap_or_default(),
+            Field::Wait => pending.map_or_else(|| job.state.name().to_owned(), |row| row.waits(queue.now)),
             Field::Start => pending.map(|row| queue.start_words(&row.waiter.expected())).unwrap_or_default(),
             Field::Reason => job.reason.clone(),
         }
@@ -95,11 +95,11 @@ fn columns(queue: &QueueView, width: f32) -> Vec<(Field, f32)> {
     let is_mixed = queue.filter == QueueFilter::All;
     let optional = [
         (Field::Priority, 66.0, queue.is_scripted()),
-        (Field::State, if width < ROOMY { 72.0 } else { 82.0 }, is_mixed),
+        (Field::Wait, 82.0, is_mixed),
         (Field::Start, 80.0, !is_mixed),
         (Field::Size, 62.0, true),
         (Field::Team, 96.0, true),
-        (Field::Wait, 86.0, true),
+        (Field::Wait, 82.0, !is_mixed),
         (Field::Start, 80.0, is_mixed),
         (Field::Limit, 86.0, true),
         (Field::Priority, 66.0, queue.has_priorities() && !queue.is_scripted()),
@@ -127,7 +127,7 @@ fn take_cell(row: &mut Rect, (field, width): (Field, f32)) -> (Rect, Align) {
     let cell = take_left(row, width);
     match field {
         Field::Size => (cell.translate(vec2(-8.0, 0.0)).with_max_x(cell.right() - 22.0), Align::Max),
-        Field::State => (cell, Align::Min),
+        Field::Wait => (cell, Align::Min),
         _ => (cell.with_max_x(cell.right() - GAP), Align::Min),
     }
 }
@@ -231,9 +231,9 @@ fn row_ui(
             paint_swatch(ui, swatch, 2, colors.account(job.color));
         }
         let color = match (column.0, job.state) {
-            (Field::State, State::Stuck) => colors.bad,
-            (Field::State, State::Running) => colors.ok,
-            (Field::State, _) | (Field::Reason, State::Running) => colors.muted,
+            (Field::Wait, State::Stuck) => colors.bad,
+            (Field::Wait, State::Running) => colors.ok,
+            (Field::Wait, State::Ended(_)) | (Field::Reason, State::Running) => colors.muted,
             _ => colors.text,
         };
         is_cut |= response.hovered() && text_width(ui, &value, FontId::proportional(15.0)) > cell.width();

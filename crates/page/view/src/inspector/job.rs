@@ -209,14 +209,10 @@ fn in_queue(place: Option<usize>) -> String {
     }
 }
 
-/// Says "will" only if the policy guarantees the start time. Otherwise it is a forecast.
+/// The time assumes that every job uses its whole limit, so most jobs start earlier. Says "will" only if the policy guarantees it.
 fn say_start(view: &mut InspectorView, place: Option<usize>, at: &str, is_guaranteed: bool) {
-    let (long, short) = match is_guaranteed {
-        true => (format!("is {} and will start by {at}", in_queue(place)), format!("will start by {at}")),
-        false => {
-            (format!("is pending and expected to start at {at}"), format!("is expected to start at {at}"))
-        }
-    };
+    let short = format!("{} start by {at}", if is_guaranteed { "will" } else { "should" });
+    let long = format!("is {} and {short}", in_queue(place));
     let has_room = fits(&format!("{} {long}.", view.title), HEADLINE_CHARS);
     view.say(if has_room { long } else { short });
 }

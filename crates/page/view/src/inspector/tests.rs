@@ -156,7 +156,11 @@ fn under_kubernetes_a_start_time_is_only_expected() {
     world.apply(Command::SetPolicy("kubernetes".into())).unwrap();
     pass(&mut world, 60);
     let view = view(&world, Thing::Job(JobId(8)));
-    assert!(view.headline.starts_with("Job 8 is pending and expected to start at 00:1"), "{}", view.headline);
+    assert!(
+        view.headline.starts_with("Job 8 is first in the queue and should start by 00:1"),
+        "{}",
+        view.headline
+    );
     assert!(fact(&view, "Start if jobs use full limits").starts_with("00:1"));
     assert!(view.facts.iter().all(|fact| fact.label != "Starts by"));
 }
@@ -235,7 +239,9 @@ fn every_caption_of_a_run_with_faults_fits_without_being_cut() {
             }
         }
     }
-    for state in ["is down", "fenced", "isolated", "will start by", "expected", "silent fault", "canceled"] {
+    for state in
+        ["is down", "fenced", "isolated", "will start by", "should start by", "silent fault", "canceled"]
+    {
         assert!(headlines.iter().any(|headline| headline.contains(state)), "{state}: {headlines:#?}");
     }
     for kind in FaultKind::ALL {
