@@ -99,10 +99,18 @@ fn apply_act(world: &mut World, act: &Act) -> Result<Option<String>, IntentError
         world.navigate(Navigate::Preselect(open_node.map(Thing::Node)));
     }
     let selection = world.resource::<Page>().selection();
-    let action = act.resolve(&IntentContext { world: world.resource::<Simulation>().world(), selection })?;
+    let context = IntentContext { world: world.resource::<Simulation>().world(), selection };
+    let action = act.resolve(&context)?;
+    // A lesson goes on to explain its selection, and Details shows what comes of a command such as Drain.
+    let page = world.resource::<Page>();
+    let is_still_shown = page.is_in_lesson() || matches!(act, Act::Do(_)) && page.details().is_some();
+    let ends_selection = !is_still_shown && act.is_on_selection(&context);
     let mut simulation = world.resource_mut::<Simulation>();
     let notice = simulation.apply_action(action);
     simulation.pace(act.pacing());
+    if ends_selection {
+        world.navigate(Navigate::Preselect(None));
+    }
     if may_move_camera && act.needs_overview(open_node.is_some()) {
         world.navigate(Navigate::RevealAction);
     }

@@ -3,6 +3,7 @@
 pub(crate) mod dispatch;
 mod history;
 pub(crate) mod link;
+mod selection;
 mod zoom;
 
 use bevy::prelude::*;
@@ -33,7 +34,7 @@ pub(crate) fn plugin(app: &mut App) {
         follow_run(world);
         navigate(world, event);
     }));
-    app.add_systems(Update, follow_run.in_set(Simulating::FollowRun));
+    app.add_systems(Update, (follow_run, selection::end_with_job).chain().in_set(Simulating::FollowRun));
     app.add_plugins((link::plugin, history::plugin, zoom::plugin));
     app.add_systems(Update, pause_behind_workspace.in_set(BeforeSimulate::HoldAutoplay));
 }

@@ -11,7 +11,7 @@ use switchyard_view::announce::Topic;
 use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, explain};
 use switchyard_view::captions::{Caption, Offer};
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::layout::details::pick_detail;
+use switchyard_view::layout::details::{Detail, pick_detail};
 use switchyard_view::legend::team_of;
 use switchyard_view::scene_state::SceneState;
 
@@ -46,7 +46,7 @@ impl Explanation {
 
 pub(super) fn answer(
     (simulation, scene, projection): (Res<Simulation>, Res<CurrentScene>, Res<Projection>),
-    time: Res<Time<Real>>,
+    (time, selected): (Res<Time<Real>>, Res<Selected>),
     mut messages: MessageReader<TourMessage>,
     mut clicks: MessageReader<Clicked>,
     mut explanation: ResMut<Explanation>,
@@ -76,7 +76,11 @@ pub(super) fn answer(
     }
     if let Some(click) = clicks.read().filter(|click| click.button == MouseButton::Left).last() {
         *tour = Tour::default();
-        *clicked = pick_detail(&scene.0, &projection.ray(click.at)).map(|(detail, at)| {
+        // The crown and the log cover most of a replica, so a click on them offers its actions.
+        let has_selected = click.thing.is_some() && click.thing == selected.thing();
+        let detail = pick_detail(&scene.0, &projection.ray(click.at))
+            .filter(|(detail, _)| !(has_selected && matches!(detail, Detail::Crown | Detail::Log)));
+        *clicked = detail.map(|(detail, at)| {
             let caption = explain(detail, at);
             let secs = 1.5 * caption.reading_secs();
             (caption, secs)

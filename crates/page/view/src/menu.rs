@@ -1,7 +1,7 @@
 //! The context menu, which lists only the actions currently available for an object.
 
 use switchyard_actions::fault_display;
-use switchyard_actions::resolve::{Action, IntentContext, side_of};
+use switchyard_actions::resolve::{Action, IntentContext, has_power, side_of};
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{node_name, thing_name};
@@ -69,6 +69,7 @@ impl MenuView {
             Some(Thing::Signal) => vec![signal(world)],
             Some(thing @ (Thing::Storage | Thing::Accounting)) => vec![service(world, thing)],
         };
+        groups.extend(place.on.and_then(Thing::node).and_then(|node| rack_of(world, node)));
         groups.extend(place.on.map(|thing| {
             command_group(world, "Silent faults".to_owned(), fault_commands(world, thing, false))
         }));
@@ -109,7 +110,11 @@ fn command_group(world: &World, title: String, commands: impl IntoIterator<Item 
 
 /// Power and network of the hosts that belong to `thing`, then its announced faults and its own commands.
 fn of_hosts(world: &World, thing: Thing, commands: impl IntoIterator<Item = Command>) -> MenuGroup {
-    let mut acts = vec![act(Intent::Kill(thing), "Kill"), act(Intent::Restart(thing), "Restart")];
+    let is_leader = world.leader().is_some_and(|(leader, _)| thing == Thing::Replica(leader.id()));
+    let mut acts = vec![
+        act(Intent::Kill(thing), if is_leader { "Kill the leader" } else { "Kill" }),
+        act(Intent::Restart(thing), "Restart"),
+    ];
     if let Ok(side) = side_of(world, thing) {
         acts.push(act(Intent::Partition(side.iter().copied().collect()), "Isolate"));
         acts.push(command_act(world, Command::HealSide(side)));
@@ -128,6 +133,16 @@ fn of_part(world: &World, part: Part) -> MenuGroup {
 
 fn of_node(world: &World, node: NodeId) -> MenuGroup {
     of_hosts(world, Thing::Node(node), [Order::Drain(node), Order::Resume(node)].map(Command::Order))
+}
+
+/// Nodes cover most of their rack, so their menus offer its power too.
+fn rack_of(world: &World, node: NodeId) -> Option<MenuGroup> {
+    let rack = Thing::Rack(world.fleet().node(node)?.rack);
+    let power = match has_power(world, rack) {
+        true => (Intent::Kill(rack), "Kill rack"),
+        false => (Intent::Restart(rack), "Restart rack"),
+    };
+    Some(group(thing_name(world, rack), vec![power]))
 }
 
 /// Fault actions for one of these GPUs, preferring the first busy one, and reset actions for faulty ones.
@@ -230,14 +245,15 @@ mod tests {
         let gpus = ["Inject memory error in GPU 0", "Disconnect GPU 0"];
         let usual = ["Kill", "Isolate", "Pause process", "Drain", "Zoom in", "Open node"];
         let silent = ["Hung driver", "Faulty fabric port", "Missing telemetry"];
-        assert_eq!(words(&world, node), [&usual[..], &gpus, &silent].concat());
+        assert_eq!(words(&world, node), [&usual[..], &gpus, &["Kill rack"], &silent].concat());
         world.apply(Command::Order(Order::Drain(NodeId(1)))).unwrap();
         world.apply(Command::Partition([Endpoint::Node(NodeId(1))].into())).unwrap();
         pass(&mut world, 5);
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
         assert_eq!(
             words(&world, node),
-            [&["Restart", "Heal partition", "Resume", "Zoom in", "Open node"][..], &silent].concat()
+            [&["Restart", "Heal partition", "Resume", "Zoom in", "Open node", "Kill rack"][..], &silent]
+                .concat()
         );
     }
 
@@ -246,14 +262,14 @@ mod tests {
         let world = world(4, vec![job(7, "a", 1, 600, 3), job(8, "b", 2, 600, 4)], 60);
         let menu = MenuView::of(&world, MenuPlace { on: Some(Thing::Slot(NodeId(0), 2)), at: (3.0, 4.0) });
         let titles: Vec<&str> = menu.groups.iter().map(|group| group.title.as_str()).collect();
-        assert_eq!(titles, ["Job 7", "GPU 2 on n1", "Node n1", "Silent faults"]);
+        assert_eq!(titles, ["Job 7", "GPU 2 on n1", "Node n1", "Rack R1", "Silent faults"]);
         assert_eq!(
             words(&world, Thing::Job(JobId(7))),
             ["Requeue", "Cancel job", "Idle job", "Hung job", "Data-starved job", "One-job limit"]
         );
         assert_eq!(words(&world, Thing::Job(JobId(8)))[..2], ["Hold", "Cancel job"]);
         let idle = MenuView::of(&world, MenuPlace { on: Some(Thing::Slot(NodeId(3), 2)), at: (3.0, 4.0) });
-        assert_eq!(idle.groups.len(), 3);
+        assert_eq!(idle.groups.len(), 4);
     }
 
     #[test]
@@ -302,6 +318,10 @@ mod tests {
         let mut world = world(2, vec![], 30);
         let leader = world.leader().unwrap().0.id();
         let other = ReplicaId((leader.0 + 1) % 5);
+        assert_eq!(
+            [leader, other].map(|id| words(&world, Thing::Replica(id)).remove(0)),
+            ["Kill the leader", "Kill"]
+        );
         let controller = "Make leader".to_owned();
         assert!(!words(&world, Thing::Replica(leader)).contains(&controller));
         assert!(words(&world, Thing::Replica(other)).contains(&controller));
