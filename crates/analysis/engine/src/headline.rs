@@ -191,6 +191,7 @@ impl Comparison<'_> {
         for group in &groups {
             sentences.extend(self.completion_ranking(titles, group[0], &group[1..]).unwrap_or_default());
             sentences.extend(self.ranking(titles, group[0], &group[1..]).unwrap_or_default());
+            sentences.extend(self.last_place(titles, group));
         }
         sentences.extend(stopped(trials.iter().flatten()));
         sentences
@@ -279,6 +280,27 @@ impl Comparison<'_> {
             ));
         }
         Some(sentences)
+    }
+
+    /// The policy with the longest waits, if the [`ranking`](Self::ranking) leaves it out and it is far behind.
+    fn last_place(&self, titles: &[String], group: &[usize]) -> Option<String> {
+        let ([other, best], ranked) = self.best_pair(group[0], &group[1..], Pair::of_waits)?;
+        let (last, pair) = group
+            .iter()
+            .filter(|policy| ![other, best].contains(policy))
+            .map(|&policy| (policy, Pair::of_waits([&self.trials[best][..], &self.trials[policy][..]])))
+            .max_by(|one, other| one.1.means[1].total_cmp(&other.1.means[1]))?;
+        let [shortest, wait] = pair.means;
+        let stands_out = pair.verdict.is_clear() || wait > 2.0 * shortest;
+        let longest = if group.len() == titles.len() { "longest" } else { "longer" };
+        (stands_out && is_longer(wait, ranked.means[0])).then(|| {
+            format!(
+                "Waits are {longest} under {}: {} on average{}.",
+                titles[last],
+                rounded(wait),
+                doubt(&pair)
+            )
+        })
     }
 }
 

@@ -118,6 +118,13 @@ fn a_difference_within_the_noise_has_no_winner() {
 }
 
 #[test]
+fn a_tie_for_first_place_still_names_a_policy_that_is_far_behind() {
+    let text = headline("compare --generate yard:100:0 --seeds 0..5 --policies easy,conservative,fcfs", &[]);
+    assert!(text.starts_with("There is no clear difference in waits: "), "{text}");
+    assert!(text.contains(" Waits are longest under fcfs: "), "{text}");
+}
+
+#[test]
 fn a_headline_says_why_winning_every_run_is_not_enough() {
     let text = headline("compare --generate yard:50:0 --seeds 0..6 --policies fcfs,easy", &[]);
     assert!(text.starts_with("There is no clear difference in waits: "), "{text}");

@@ -74,11 +74,11 @@ fn the_examples_for_a_cluster_work_on_the_sample_files() {
     }
     assert!(!commands.is_empty());
     for command in commands.iter().map(|command| command.replace("/etc/slurm/", "")) {
-        assert!(!run(&command, &directory).is_empty(), "{command}");
+        let printed = run(&command, &directory);
+        assert!(!printed.is_empty(), "{command}");
         if command.starts_with("switchyard compare") {
-            // Five slices of the small sample are too few for a clear difference, but the policies must matter.
-            let changes = changes_in_wait(&command, &directory);
-            assert!(changes.iter().all(|[mean, ..]| mean.abs() > 60.0), "{command}: {changes:?}");
+            assert!(printed.starts_with("Waits are shortest under "), "{printed}");
+            assert!(printed.contains("Waits are longest under fcfs"), "{printed}");
         }
     }
 }
