@@ -3,8 +3,8 @@
 //! # Adding a subcommand
 //!
 //! Add its file to this folder, and its variant to this file. Dispatch it in `crates/cli/src/main.rs`, and give it
-//! examples in `crates/cli/src/help/examples.rs`. If `-h` doesn't fit on one screen, list its common options in
-//! `crates/cli/src/help/mod.rs`. Its output goes in `crates/cli/src/show/`. Describe its JSON in
+//! examples in `crates/cli/src/help/examples.rs`. Add it to a group in `crates/cli/src/help/mod.rs`, and if `-h` doesn't
+//! fit on one screen, list its common options there. Its output goes in `crates/cli/src/show/`. Describe its JSON in
 //! `docs/reference/metrics.md`, or derive `JsonSchema` for its struct and list it in `crates/cli/src/reference/json.rs`
 //! to generate a table there from the doc comments. Then regenerate the manual's tables.
 

@@ -11,6 +11,7 @@ use switchyard_engine::snapshot::{WhatIfArgs, find_job, offset};
 use switchyard_forecast::{Answer, Forecaster, LiveCluster, Question, Step};
 use switchyard_inputs::options::SlurmArgs;
 use switchyard_model::Price;
+use switchyard_settings::PolicySpec;
 use switchyard_site::snapshot::SCRIPT;
 
 use crate::exit::Exit;
@@ -175,6 +176,12 @@ fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
             "no jobs found for user {user} in {}; use --all to list every pending job",
             live.name
         ));
+    }
+    // The parser of the other commands has advice for a name that is unknown.
+    for policy in &args.what_if.policy {
+        if !policy.contains(['=', '+']) && *policy != live.policy_name() {
+            policy.parse::<PolicySpec>().map_err(|problem| format!("--policy: {problem}"))?;
+        }
     }
     let what_ifs = args.what_if.checked_cases(live)?;
 

@@ -10,6 +10,15 @@ use crate::exit;
 /// The heading of the options that choose what a command prints or writes.
 pub(crate) const OUTPUT: &str = "Output";
 
+/// The commands, under their headings.
+const GROUPS: [(&str, &[&str]); 5] = [
+    ("Schedule a workload", &["replay", "compare", "sweep", "merge", "pods", "policies"]),
+    ("Ask about a job", &["now", "explain"]),
+    ("Break a cluster", &["run", "check", "lab", "incident", "mcp"]),
+    ("Work with files", &["inspect", "convert", "generate", "figure"]),
+    ("Set up your shell", &["completions", "man"]),
+];
+
 /// The options that `-h` shows, for the commands that have too many for one screen.
 const COMMON_OPTIONS: [(&str, &[&str]); 10] = [
     (
@@ -32,14 +41,35 @@ const PAGE: &str = "To open the 3D cluster, run `cargo xtask serve` in a clone o
 
 /// The command line with its help. Use this instead of `Args::command()`.
 pub(crate) fn command() -> Command {
-    Args::command()
-        // Without the blank line after the first, the list of commands fits on one screen.
-        .help_template("{about-with-newline}{usage-heading} {usage}\n\n{all-args}{after-help}")
+    let program = Args::command();
+    let groups = GROUPS.map(|(heading, names)| group(&program, heading, names)).join("\n");
+    program
+        // Without more blank lines or a section for the two options, the commands fit on one screen.
+        .help_template(format!(
+            "{{about-with-newline}}{{usage-heading}} {{usage}} | --help | --version\n\n{groups}{{after-help}}"
+        ))
         .after_help(
             "Run `switchyard <COMMAND> -h` for a summary, or use `--help` for all options and examples.",
         )
         .after_long_help(format!("{}\n\n{PAGE}\n\n{}", examples::OVERVIEW, exit::help()))
         .mut_subcommands(with_help)
+}
+
+/// clap has no headings for subcommands, so it lays out each group as the help of a stand-in command.
+fn group(program: &Command, heading: &'static str, names: &[&str]) -> String {
+    let width = program.get_subcommands().map(|command| command.get_name().len()).max().unwrap_or_default();
+    let rows = names.iter().filter_map(|name| {
+        let about = program.find_subcommand(name)?.get_about()?.clone();
+        // The padding lines up the groups.
+        Some(Command::new(&*format!("{name:width$}").leak()).about(about))
+    });
+    let mut list = Command::new(heading)
+        .subcommands(rows)
+        .subcommand_help_heading(heading)
+        .disable_help_flag(true)
+        .disable_help_subcommand(true)
+        .help_template("{all-args}");
+    list.render_help().ansi().to_string().trim_end().to_owned()
 }
 
 fn with_help(mut command: Command) -> Command {

@@ -15,25 +15,34 @@ pub(crate) fn forecast(live: &LiveCluster, answer: &Answer) -> String {
         }
         None => "",
     };
-    let mut forecast =
-        [&answer.headline, &answer.calibration, &answer.spread].map(|text| wrapped(text)).to_vec();
-    forecast.retain(|text| !text.is_empty());
-    let mut parts = vec![
-        wrapped(&live.summary()),
-        forecast.join("\n"),
-        wrapped(&format!("{} {further}", answer.cautions.join(" "))),
-        section("Why it is pending", std::slice::from_ref(&answer.why)),
-    ];
-    parts.extend(steps(answer));
+    let forecast = [&answer.headline, &answer.calibration, &answer.spread].map(String::clone);
+    // A what-if is the question, so its answer comes first.
+    let mut parts = vec![wrapped(&live.summary())];
+    let about_job = answer.job.map(|job| format!(", for job {}", live.label(job))).unwrap_or_default();
     for (place, text) in told(&answer.what_ifs).into_iter().enumerate() {
         let costs = answer.team_costs(place);
         let summary = costs.map(|costs| costs.summary.clone()).unwrap_or_default();
-        parts.push(section(&what_if(answer, place), &[text, summary]));
+        parts.push(section(&(what_if(answer, place) + &about_job), &[text, summary]));
         parts.extend(costs.map(|costs| {
             let rows = costs.teams.iter().map(|team| team.cells().to_vec());
             left_aligned(&TeamCost::COLUMNS.map(|(name, _)| name), rows.collect(), WIDTH)
         }));
     }
+    parts.extend([
+        if answer.what_ifs.is_empty() {
+            forecast
+                .map(|text| wrapped(&text))
+                .into_iter()
+                .filter(|text| !text.is_empty())
+                .collect::<Vec<_>>()
+                .join("\n")
+        } else {
+            section("If nothing changes", &forecast)
+        },
+        wrapped(&format!("{} {further}", answer.cautions.join(" "))),
+        section("Why it is pending", std::slice::from_ref(&answer.why)),
+    ]);
+    parts.extend(steps(answer));
     if answer.found > usize::from(answer.job.is_some()) {
         parts.push(table(live, answer));
     }

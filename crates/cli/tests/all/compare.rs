@@ -145,6 +145,9 @@ fn mistakes_get_an_error_message() {
     insta::assert_snapshot!(last(said(&["--policies", "easy"])), @"error: a comparison needs at least two policies, but only easy was given");
     insta::assert_snapshot!(last(said(&["--policies", "easy,easy+order=fifo"])), @"error: the policy easy is listed twice");
     assert!(said(&["--policies", "easy,eazy"]).contains("unknown policy \"eazy\"; choose one of fcfs,"));
+    for option in ["--policies", "--policy"] {
+        assert!(said(&[option, "backfill"]).contains("use easy for backfill and fcfs for none"), "{option}");
+    }
     assert!(
         said(&["--policies", "easy,fcfs+sjf"])
             .contains("invalid modifier \"sjf\" in the policy \"fcfs+sjf\"; expected NAME+KEY=VALUE")

@@ -51,6 +51,15 @@ fn short_help_fits_on_one_screen() {
 }
 
 #[test]
+fn the_help_lists_each_command_once_under_a_heading() {
+    let help = switchyard(&["-h"]).out;
+    assert!(help.contains("\nAsk about a job:\n  now          Forecast"), "{help}");
+    for command in COMMANDS {
+        assert_eq!(help.matches(&format!("\n  {command} ")).count(), 1, "{command}");
+    }
+}
+
+#[test]
 fn long_help_groups_the_options_that_short_help_leaves_out() {
     let [short, long] = ["-h", "--help"].map(|flag| switchyard(&["replay", flag]).out);
     for (heading, option) in [

@@ -25,6 +25,18 @@ fn a_piped_snapshot_gives_the_times_of_the_file() {
 }
 
 #[test]
+fn the_answer_to_a_what_if_comes_first() {
+    let said =
+        switchyard(&["now", EXAMPLE, "--job=4661", "--drain=gpu[09-16]", "--draws=1", "--no-remedies"]).out;
+    let paragraphs: Vec<&str> = said.split("\n\n").collect();
+    assert!(
+        paragraphs[1].starts_with("What if, for job 4661\n- With gpu[09-16] drained, it should"),
+        "{said}"
+    );
+    assert!(paragraphs[2].starts_with("If nothing changes\n- Your job 4661 should start"), "{said}");
+}
+
+#[test]
 fn a_given_slurm_conf_counts_instead_of_the_snapshots_own() {
     let text =
         "SchedulerType=sched/builtin\nSelectType=select/cons_tres\nSelectTypeParameters=CR_Core_Memory\n";
@@ -41,6 +53,7 @@ fn wrong_questions_are_usage_errors_and_wrong_files_input_errors() {
         ("--job=1", "job 1 not found"),
         ("--user=user", "no jobs found for user"),
         ("--drain=gpu99", "--drain: "),
+        ("--policy=backfill", "use easy for backfill"),
     ] {
         let said = switchyard(&["now", EXAMPLE, option]);
         assert!(said.code == 2 && said.err.contains(words), "{}", said.err);

@@ -197,10 +197,9 @@ fn common_mistakes_get_a_suggested_fix() {
         assert_eq!((said.code, said.out.as_str()), (2, ""), "{args:?}: {}", said.err);
         said.err
     };
-    assert!(
-        said(&[&trace, "--policy", "eazy"])
-            .contains("unknown policy \"eazy\"; choose one of fcfs, sjf, easy,")
-    );
+    assert!(said(&[&trace, "--policy", "eazy"]).contains(
+        "unknown policy \"eazy\"; choose one of fcfs, easy, slurm, kueue, volcano, kai. Less common"
+    ));
     let unknown = said(&["--generate", "lubin:10:1", "--policy", "easy"]);
     assert!(
         unknown.contains("unknown generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab,"),

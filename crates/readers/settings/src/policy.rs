@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use switchyard_queues::Kind;
-use switchyard_scheduler::{PodPolicy, Policy, SettingError, SettingNote};
+use switchyard_scheduler::{NamedPolicy, PodPolicy, Policy, SettingError, SettingNote};
 
 use super::{RunSpec, Setting, table, values};
 use crate::job_changes::JobChanges;
@@ -60,7 +60,7 @@ impl PolicySpec {
             defined.cloned().ok_or("the slurm-conf policy requires a slurm.conf (--slurm-conf FILE)")?
         } else {
             let name = if self.needs_config() { "kube-scheduler" } else { &self.base };
-            let policy = Policy::named(name).map_err(|error| error.to_string())?;
+            let policy = Policy::named(name).map_err(|_| unknown_policy(name))?;
             Policy { name: self.base.as_str().into(), ..policy }
         };
         let mut variant = Variant::new(base, job_changes);
@@ -71,18 +71,29 @@ impl PolicySpec {
     }
 }
 
+/// What to type in place of a name that no policy for jobs has.
+fn unknown_policy(name: &str) -> String {
+    const COMMON: [&str; 6] = ["fcfs", "easy", "slurm", "kueue", "volcano", "kai"];
+    if PodPolicy::named(name).is_ok() {
+        return format!("{name} is a policy for pods, not jobs; use `switchyard pods --policy {name}`");
+    }
+    let others = NamedPolicy::all().map(|entry| entry.name).filter(|other| !COMMON.contains(other));
+    let (common, others) = (COMMON.join(", "), others.collect::<Vec<_>>().join(", "));
+    let advice = if name.to_lowercase().contains("backfill") {
+        "use easy for backfill and fcfs for none, or "
+    } else {
+        ""
+    };
+    format!("unknown policy \"{name}\"; {advice}choose one of {common}. Less common policies: {others}")
+}
+
 impl FromStr for PolicySpec {
     type Err = String;
 
     fn from_str(text: &str) -> Result<PolicySpec, String> {
         let name = text.split('+').next().unwrap_or_default().trim();
         if name != OF_CONF && !CONFIGURED_POLICY.contains(&name) {
-            Policy::named(name).map_err(|error| match PodPolicy::named(name) {
-                Ok(_) => {
-                    format!("{name} is a policy for pods, not jobs; use `switchyard pods --policy {name}`")
-                }
-                Err(_) => error.to_string(),
-            })?;
+            Policy::named(name).map_err(|_| unknown_policy(name))?;
         }
         PolicySpec::with_any_name(text)
     }
