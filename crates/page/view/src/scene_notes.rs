@@ -123,10 +123,10 @@ pub fn stuck_jobs(scene: &SceneState) -> Option<SceneNote> {
 pub fn fenced_nodes(scene: &SceneState) -> Option<SceneNote> {
     let is_fenced = |node: &Node| node.health == Health::Fenced;
     let (count, highest) = find(scene, &is_fenced)?;
-    // A close view of the replicas shows only the bottom of the racks behind them.
-    let middle = scene.racks.get(scene.racks.len() / 2).filter(|_| scene.staging.hides_queue);
-    let lowest = middle.and_then(|rack| rack.nodes.iter().find(|node| is_fenced(node)));
-    let at = lowest.map_or(highest, |node| Thing::Node(node.id));
+    // The middle rack keeps the note clear of the pile. A close view of the replicas shows only the bottom of the racks.
+    let mut middle = scene.racks[scene.racks.len() / 2].nodes.iter().filter(|node| is_fenced(node));
+    let node = if scene.staging.hides_queue { middle.next() } else { middle.next_back() };
+    let at = node.map_or(highest, |node| Thing::Node(node.id));
     let text = match count {
         1 => "This node lost contact and stopped its jobs",
         _ => "These nodes lost contact and stopped their jobs",
