@@ -27,6 +27,15 @@ test('a picture has the chosen size, and can be transparent', async (t) => {
   assertNoErrors(visited);
 });
 
+test('a picture without any labels has nothing left of the page’s panels', FULL, async (t) => {
+  const visited = await visitReady(t, { hash: `${hash}&open=2` });
+  const dialog = await openStudio(visited, 'picture');
+  await dialog.getByLabel('Transparent').check();
+  const { data, width } = PNG.sync.read(await saveFrom(dialog, { Width: 800, Height: 450 }));
+  assert.ok(data[4 * width - 1] < 255, 'the top right corner is not covered');
+  assertNoErrors(visited);
+});
+
 test('a video can be canceled, plays, and leaves the run as it was', async (t) => {
   const visited = await visitReady(t, { hash });
   const [{ page }, { digest }] = [visited, await opened(visited)];

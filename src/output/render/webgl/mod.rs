@@ -134,6 +134,10 @@ fn paint(
         }
         surface::end_scene(quality as u8);
     }
+    // Each frame of an export is laid out anew, and may have no panels at all.
+    if capture.is_some() {
+        panel_painter.clear();
+    }
     for (mut output, settings) in &mut panels {
         panel_painter.paint(gl, &mut output, settings.pixels_per_point, window.physical_size(), size);
     }

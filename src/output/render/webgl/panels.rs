@@ -52,6 +52,11 @@ impl PanelPainter {
         Ok(Self { program, size, array, vertices, indices, textures: BTreeMap::new(), pieces: Vec::new() })
     }
 
+    /// Forgets the last panels, which [`paint`](Self::paint) repeats if it gets no new ones.
+    pub(super) fn clear(&mut self) {
+        self.pieces.clear();
+    }
+
     /// Paints the panels over the scene. `window` is the size in pixels that egui assumes, and `size` is the
     /// render size.
     pub(super) fn paint(
