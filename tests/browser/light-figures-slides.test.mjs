@@ -77,7 +77,7 @@ test('a finger scrubs sideways, and still scrolls the page', FULL, async (t) => 
 
 test('after a click on any control, a clicker’s keys reach the deck and leave the figure alone', FULL, async (t) => {
   const { page } = await visitHost(t, post('figure="nodes" controls="backfill; limit=5min..70min"'), { drawEveryFrame: true, settings: STILL });
-  for (const selector of ['.switch div', '.track input', '.targets button', '.timeline']) {
+  for (const selector of ['.switch div', '.track', '.targets button', '.timeline']) {
     await page.locator(selector).first().click();
     const before = await state(page);
     assert.deepEqual(await press(page, CLICKER), CLICKER, selector);

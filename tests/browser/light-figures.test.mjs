@@ -66,6 +66,27 @@ test('the keyboard kills a node, restarts it and moves a slider', async (t) => {
   assert.equal(await page.getByRole('slider', { name: 'Time limit' }).getAttribute('aria-valuetext'), '70 minutes');
 });
 
+test('a slider follows a tap and a sideways drag, but not a swipe that scrolls the page', async (t) => {
+  const figure = element('figure="gantt" controls="limit=5min..70min" t="20min" style="margin-bottom: 200vh"');
+  const { page } = await open(t, figure, { settings: { ...PHONE, ...STILL } });
+  const slider = page.getByRole('slider', { name: 'Time limit' });
+  const [box, session] = [await slider.boundingBox(), await page.context().newCDPSession(page)];
+  assert.ok(box);
+  const [left, right, y] = [box.x + 5, box.x + box.width - 5, box.y + box.height / 2];
+  const touch = async (/** @type {number[][]} */ ...points) => {
+    for (const [index, [x, y]] of points.entries()) await session.send('Input.dispatchTouchEvent', { type: index ? 'touchMove' : 'touchStart', touchPoints: [{ x, y }] });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  };
+  const untilLimit = (/** @type {string} */ limit) => slider.and(page.locator(`[aria-valuetext^="${limit}"]`)).waitFor();
+  await touch([right, y]);
+  await untilLimit('70 minutes');
+  await touch([right, y], [right - 40, y], [left, y]);
+  await untilLimit('5 minutes');
+  await touch([right, y], [right, y - 40], [right, y - 120]);
+  await page.waitForFunction(() => scrollY > 0);
+  assert.match(await slider.getAttribute('aria-valuetext') ?? '', /^5 minutes/);
+});
+
 test('on a phone, two controls fit, and a tap partitions the network', async (t) => {
   const two = element('id="two" figure="chart" controls="placement; job1.runs=30min..2h step=30min"');
   const { page } = await open(t, `<switch-yard id="raft" figure="raft" t="5"></switch-yard>${two}`, { settings: { ...PHONE, ...STILL, viewport: { width: 360, height: 740 } } });

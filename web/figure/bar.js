@@ -1,12 +1,15 @@
 // The bar below a drawing: pause, the clock, the author's controls, and Open in 3D.
 
 import { html, icon, setText } from './dom.js';
+import { watchDrags } from './drag.js';
 
 /** @import { Changes, Control } from './types.js' */
 
 const PLAY = 'M4 2v12l10-6z';
 const PAUSE = 'M3 2h3.5v12H3zM9.5 2H13v12H9.5z';
 const CUBE = 'M8 1l6 3.5v7L8 15l-6-3.5v-7zM2 4.5L8 8l6-3.5M8 8v7';
+/** The width of a slider's thumb, as in style.js. */
+const THUMB = 20;
 const touchScreen = matchMedia('(hover: none)');
 
 /**
@@ -113,6 +116,13 @@ const BUILDERS = {
     const output = html('output', { 'aria-hidden': 'true' });
     output.style.minWidth = `${Math.max(...options.map(({ length }) => length)) * 0.55}em`;
     input.oninput = () => choose(input.valueAsNumber);
+    // The native slider only takes keys. It would jump to a finger that is about to scroll the page.
+    watchDrags(track, (part) => {
+      const { clientWidth } = track;
+      const option = Math.round(last * Math.min(Math.max((part * clientWidth - THUMB / 2) / (clientWidth - THUMB), 0), 1));
+      input.focus({ preventScroll: true });
+      if (option !== input.valueAsNumber) choose(option);
+    });
     /** @param {Control} control */
     const update = ({ chosen, fits }) => {
       input.valueAsNumber = chosen;

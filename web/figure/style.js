@@ -75,7 +75,7 @@ button { padding: 0; border: 0; font: inherit; color: inherit; background: none;
 .targets button:focus-visible { z-index: 2; &::after { display: block } }
 @media (hover: hover) { .targets button:hover { z-index: 2; box-shadow: 0 0 0 1.5px var(--ink); &::after { display: block } } }
 
-.plot, .timeline { touch-action: pan-y pinch-zoom; -webkit-user-select: none; user-select: none; -webkit-tap-highlight-color: transparent }
+.plot, .timeline, .track { touch-action: pan-y pinch-zoom; -webkit-user-select: none; user-select: none; -webkit-tap-highlight-color: transparent }
 .plot { position: absolute; cursor: ew-resize }
 .plot::after, .timeline::after { content: ''; position: absolute; inset: 0 -12px }
 .timeline { flex: none; position: relative; height: 44px; margin: -22px var(--padding); cursor: pointer }
@@ -119,12 +119,12 @@ input { appearance: none; margin: 0; background: none; cursor: pointer }
 .dark .options :checked + span { background: color-mix(in srgb, var(--ink) 24%, var(--surface)) }
 .slider { flex: 3 1 0; max-width: 420px }
 .slider output { flex: none; font-weight: 600 }
-.track { position: relative; flex: 1; min-width: 70px; --stop: calc(10px + (100% - 20px) * var(--part)) }
+.track { position: relative; flex: 1; min-width: 70px; cursor: pointer; --stop: calc(10px + (100% - 20px) * var(--part)) }
 .track::before, .fits { content: ''; position: absolute; top: 20px; height: 4px; border-radius: 2px }
 .track::before { left: 0; right: 0; background: linear-gradient(90deg, var(--ink) var(--stop), var(--line) 0) }
 .fits { left: calc(10px + (100% - 20px) * var(--first)); right: calc(10px + (100% - 20px) * (1 - var(--last))); top: 19px; height: 6px; background: var(--backfilled) }
 .fits::before { content: 'fits'; position: absolute; bottom: 11px; left: 50%; translate: -50%; font-size: 12px; font-weight: 600; color: var(--backfilled-text) }
-.track input { position: relative; display: block; width: 100%; height: 44px; border-radius: 8px; touch-action: pan-y }
+.track input { position: relative; display: block; width: 100%; height: 44px; border-radius: 8px; pointer-events: none }
 input::-webkit-slider-thumb { appearance: none; box-sizing: border-box; width: 20px; height: 20px; border: 2px solid var(--ink); border-radius: 50%; background: var(--surface); box-shadow: none }
 input::-moz-range-thumb { box-sizing: border-box; width: 20px; height: 20px; border: 2px solid var(--ink); border-radius: 50%; background: var(--surface) }
 
