@@ -88,7 +88,13 @@ test('the second essay replies to a guess beside it, and its figures work in a b
   /** @type {(name: string) => Promise<void>} */
   const press = (name) => page.getByRole('button', { name }).first().click();
 
+  const covers = page.getByText('Make a guess, or show the answer').filter({ visible: true });
+  assert.equal(await covers.count(), 4);
   await page.getByRole('radio', { name: 'Exact time limits' }).check();
+  for (const left of [3, 2, 1]) {
+    assert.equal(await covers.count(), left, 'a guess or a click uncovers one figure');
+    await page.locator('.cover:visible').first().click();
+  }
   const reply = await page.getByRole('status').getByText('No, it’s backfill.').boundingBox();
   const choices = await page.locator('#settings .guess').boundingBox();
   assert.ok(reply && choices && reply.y - choices.y - choices.height < 24);
