@@ -89,6 +89,14 @@ test('a hero', async (t) => {
     const pin = page.getByRole('link', { name: 'My work' });
     const place = await pin.boundingBox();
     assert.ok(place && Math.abs(place.x + place.width / 2 - box.x - PLACES['rack:2'][0] * box.width) < 3);
+    const overhang = await pin.evaluate((pin) => {
+      const yard = /** @type {HTMLElement} */ (pin.parentElement);
+      yard.style.maxWidth = '240px';
+      const overhang = yard.getBoundingClientRect().top - pin.getBoundingClientRect().top;
+      yard.style.maxWidth = '';
+      return overhang;
+    });
+    assert.ok(overhang <= 0, `on a phone, it sticks out by ${overhang} pixels`);
     await pin.evaluate((pin) => pin.setAttribute('data-target', 'rack:80'));
     await assertSentence(page, /data-target="rack:80" isn’t in this cluster/);
     await page.locator('[slot]').evaluate((pin) => pin.remove());

@@ -18,7 +18,7 @@ const STYLE = `
   :host > div { container-type: size; overflow: visible; font: inherit; color: inherit; color-scheme: inherit !important }
   p { color: var(--ink); font: 14px/1.3 system-ui, sans-serif }
   div > div, figure { position: absolute; inset: 0; margin: auto; width: min(100cqw, 100cqh * 4 / 3); height: min(100cqh, 75cqw) }
-  figure { container-type: size }
+  figure { container-type: size; --sy-stem: min(32px, 6cqh) }
   .live + figure ::slotted(*), .live + figure u { will-change: translate }
   iframe { color-scheme: only light; opacity: 0; transition: opacity ${FADE_MS / 2}ms }
   canvas, figure img { position: absolute; inset: 0; width: 100%; height: 100%; object-fit: contain }
@@ -31,8 +31,8 @@ const STYLE = `
   figure:has(.start) canvas { cursor: pointer; pointer-events: auto }
   .live + figure .used:not(:focus-visible) { opacity: 0; pointer-events: none }
   ::slotted(*), u { position: absolute; left: 0; top: 0; visibility: hidden }
-  ::slotted(*) { margin: 0 !important; pointer-events: auto; translate: clamp(0px, var(--sy-x) - 50%, 100cqw - 100%) calc(var(--sy-y) - 100% - 32px) }
-  u { width: 2px; height: 32px; background: var(--switchyard-running, #795acf); translate: calc(var(--sy-x) - 50%) calc(var(--sy-y) - 100%) }
+  ::slotted(*) { margin: 0 !important; pointer-events: auto; translate: clamp(0px, var(--sy-x) - 50%, 100cqw - 100%) max(0px, var(--sy-y) - 100% - var(--sy-stem)) }
+  u { width: 2px; height: var(--sy-stem); background: var(--switchyard-running, #795acf); translate: calc(var(--sy-x) - 50%) calc(var(--sy-y) - 100%) }
   u::after { content: ""; position: absolute; inset: auto -5px -6px; height: 8px; border: 2px solid #fff; border-radius: 50%; background: inherit }`;
 
 /** @type {<K extends keyof HTMLElementTagNameMap>(tag: K, properties?: Partial<HTMLElementTagNameMap[K]>) => HTMLElementTagNameMap[K]} */
