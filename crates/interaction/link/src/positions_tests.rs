@@ -109,6 +109,16 @@ fn the_teams_of_a_form_have_positions() {
 }
 
 #[test]
+fn a_form_says_which_of_its_files_are_still_missing() {
+    let both = trace_and_conf();
+    let source = ClusterBuilder::new(&RunSource::first(), 16, &both).source().unwrap();
+    let origin = Origin::of_plan(&source, Files::of(&both, None)).unwrap();
+    let asked = |import: Import| origin.source(Files::of(&import, None)).err().unwrap();
+    assert!(asked(Import::default()).starts_with("Drop the trace and the slurm.conf"));
+    assert!(asked(import(&[("@jobs.txt", marked("sample/jobs.txt"))])).starts_with("The trace matches."));
+}
+
+#[test]
 fn the_changes_of_a_forecast_have_positions() {
     let slurm =
         [(ChangeKind::Drain, "@host[1-2]"), (ChangeKind::Resume, "@host2"), (ChangeKind::Move, "2=@long")];

@@ -71,7 +71,15 @@ impl PlanFiles {
         let own = self.checksums();
         let differs = |wanted: Option<u32>, own| wanted.is_some() && wanted != own;
         if differs(wanted.site, own.site) {
-            return Err("Drop the slurm.conf that this run used, along with its related files.");
+            return Err(match wanted.trace {
+                None => "Drop the slurm.conf that this run used, along with its related files.",
+                trace if trace == own.trace => {
+                    "The trace matches. Now drop the slurm.conf that this run used, along with its related files."
+                }
+                Some(_) => {
+                    "Drop the trace and the slurm.conf that this run used, along with any related files."
+                }
+            });
         } else if differs(wanted.snapshot, own.snapshot) {
             return Err("Drop the kubectl dump or snapshot that this run used.");
         } else if differs(wanted.trace, own.trace) {
