@@ -33,7 +33,7 @@
     .light > :not(figure) { --ink: #1a2230; --ground: #f6f7f9; --bar: #fff }
     .dark > :not(figure) { --ink: #e9eef6; --ground: #090c13; --bar: #121a28 }
     img { top: 68px; height: calc(100% - 68px); object-fit: cover }
-    img[src*="poster.svg?"] { opacity: .5 }
+    :host([poster]) img:not([src*="poster.svg"]) { object-fit: contain }
     span, p { position: absolute; inset: 0 0 auto; margin: 0; padding: 12px 16px; background: var(--bar); text-align: start; overflow-wrap: anywhere }
     span { display: grid; grid-template-columns: 1fr auto; gap: 0 16px; align-items: center }
     p { inset: auto 0 0; border-left: 4px solid #e55 }
@@ -113,6 +113,7 @@
     /** @type {{ title: string, picture: Element } | undefined} */
     #card;
     #cardRequest = 0;
+    #missingPoster = '';
     #addOnUrl = '';
     #addOnProblem = '';
     /** @type {Promise<void> | undefined} */
@@ -160,7 +161,11 @@
       }
       this.#root.adoptedStyleSheets = [this.#sheet, this.#figureSheet];
       this.#sheet.replaceSync(STYLE);
-      this.#poster.onerror = () => this.#frame || this.#report(problem('poster', `Failed to load ${this.#poster.src}. Check the src and poster attributes.`));
+      this.#poster.onerror = () => {
+        if (!this.#frame) this.#report(problem('poster', `Failed to load ${this.#poster.src}. Check the src and poster attributes.`));
+        this.#missingPoster = this.getAttribute('poster') ?? '';
+        this.#update();
+      };
       yards.add(this);
       this.#observer.observe(this);
       addEventListener('message', this.#receive);
@@ -177,12 +182,11 @@
       this.#stop();
     }
 
-    attributeChangedCallback() {
-      queueMicrotask(() => this.#update());
-    }
+    attributeChangedCallback() { queueMicrotask(() => this.#update()); }
 
     #read() {
       const settings = Object.fromEntries(ATTRIBUTES.map((name) => [name, this.getAttribute(name) ?? '']));
+      if (settings.poster === this.#missingPoster) settings.poster = '';
       // Minifiers drop the value of `controls`.
       settings.controls ||= this.dataset.controls ?? '';
       const addOn = this.hasAttribute('hero') ? 'hero' : settings.story && 'story';
@@ -391,9 +395,7 @@
       SwitchYard.#assignFrames();
     }
 
-    #save() {
-      return this.#status === 'ready' && this.#request('getState').catch(() => {});
-    }
+    #save() { return this.#status === 'ready' && this.#request('getState').catch(() => {}); }
 
     /** @param {string} type @param {object} [payload] */
     async #call(type, payload) {
@@ -465,9 +467,7 @@
     };
 
     /** @param {HTMLElement} [from] @param {HTMLElement} [to] */
-    #moveFocus(from, to) {
-      if (this.#root.activeElement === from) to?.focus({ preventScroll: true });
-    }
+    #moveFocus(from, to) { if (this.#root.activeElement === from) to?.focus({ preventScroll: true }); }
 
     /** @param {Status} status */
     #show(status) {

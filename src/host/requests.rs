@@ -32,13 +32,13 @@ struct Host {
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Host::default());
-    // Take requests before a dropped file can replace the run, since `is_private` reflects the previous frame.
+    // Take requests before a dropped file can replace the run, since `has_own_files` reflects the previous frame.
     app.add_systems(Update, (take.before(AppSystems::Input), tell.after(AppSystems::Publish)));
 }
 
 /// The world, unless it comes from a user's file.
 fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
-    (!link::is_private()).then(|| simulation.world())
+    (!link::has_own_files()).then(|| simulation.world())
 }
 
 /// If the scene covers the cluster, a command is tried on the scene's steps instead.

@@ -26,7 +26,7 @@ fn a_dropped_trace_runs_and_is_private() {
 
     app.act([Intent::RunImported { fleet: FleetChoice::Derived }]);
     app.run_until(|state| state["jobs"] == 2);
-    assert!(crate::state::link::is_private());
+    assert!(crate::state::link::has_own_files());
 }
 
 #[test]

@@ -110,6 +110,14 @@ test('a wrong folder is named before and after the click', async (t) => {
   assert.equal(await page.locator('iframe').count(), 0);
 });
 
+test('a poster has full contrast, and a missing one gives way to the default', async (t) => {
+  const listener = '<script>addEventListener("error", ({ detail }) => detail && (document.title = detail.code), true)</script>';
+  const { page } = await visitHost(t, `${listener}${SCRIPT}<switch-yard poster="missing.webp"></switch-yard>`);
+  assert.equal(await page.locator('img[src*="poster.svg"]').evaluate((image) => getComputedStyle(image).opacity), '1');
+  assert.equal(await page.title(), 'poster');
+  assert.equal(await page.getByRole('alert').count(), 0);
+});
+
 test('a server that only serves the folder, not its index.html, works too', async (t) => {
   const { page } = await visitHost(t, `${SCRIPT}<switch-yard src="/mock/"></switch-yard>`, { files: { '/mock/': MOCK['/mock/index.html'] } });
   await (await yardAt(page)).evaluate((yard) => yard.load());

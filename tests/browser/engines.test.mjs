@@ -216,7 +216,6 @@ async function embed(t, session, site) {
   await engine.goto(await serveHost(t, `<body style="margin: 0"><script src="${site}embed.js"></script><switch-yard state="paused=1" height="100vh"></switch-yard>`));
   /** @param {string} color of the host's text @param {(brightness: number) => boolean} holds */
   async function untilPoster(color, holds) {
-    // The poster is translucent, so one in the wrong theme would be gray.
     await engine.evaluate((color) => { Object.assign(document.body.style, { color, background: color === 'white' ? 'black' : 'white' }); }, color);
     await session.poll(`the poster under ${color} text`, async () => {
       const loaded = await engine.evaluate(() => Boolean(document.querySelector('switch-yard')?.shadowRoot?.querySelector('img')?.complete));

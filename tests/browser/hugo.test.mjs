@@ -30,6 +30,7 @@ async function publish(t, post, configuration = '') {
   await run('sh', ['-ec', COMMANDS], { cwd: folder });
   await writeFile(join(blog, 'content/_index.md'), post);
   await writeFile(join(blog, 'layouts/index.html'), LAYOUT);
+  await writeFile(join(blog, 'static/saved.webp'), '');
   if (configuration) await writeFile(join(blog, 'hugo.toml'), configuration);
   const { address } = await ownServer(t, { folder: join(blog, 'public'), cors: false });
   await run('hugo', ['--minify', '--baseURL', address], { cwd: blog });
@@ -77,6 +78,13 @@ test('figures share one script and the defaults, keep text as text, and are link
   assert.equal(await page.textContent('figcaption'), text);
   assert.equal((await attributes('a'))[2].href, `${folder}#v=1&i=600:heal&seed=0&t=1.5`);
   assert.equal((await attributes('a img'))[2].src, `${folder}poster.svg#light`);
+});
+
+test('a poster that is named without a folder comes from static/', WITH_HUGO, async (t) => {
+  const address = await publish(t, '---\ntitle: Poster\n---\n{{< switchyard poster="saved.webp" >}}');
+  const page = await newTab(t, { javaScriptEnabled: false });
+  await page.goto(address);
+  assert.equal(await page.getAttribute('switch-yard', 'poster'), `${new URL(address).pathname}saved.webp`);
 });
 
 test('a wrong parameter stops the build with its place', WITH_HUGO, async (t) => {

@@ -178,6 +178,9 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   assert.match(link, /^v=1&trace=\w{8}&trace_conf=\w{8}&trace_instant=1&i=[\d.]+:crash_node:n1&t=[\d.]+(&event=\d+)?&paused=1$/);
   assert.equal(copied[0], `${site}#${link}`);
   assert.ok(copied[1].endsWith(`Digest: ${before.digest}\nLink: ${copied[0]}`) && !copied[1].includes('secret'), copied[1]);
+  await page.getByRole('button', { name: 'Embed', exact: true }).click();
+  await page.getByText('Your files aren’t in this code').waitFor();
+  assert.doesNotMatch(await page.getByLabel('Embed code').inputValue(), /label=|poster=|secret/);
   await page.keyboard.press('Escape');
   await page.locator('#share').waitFor({ state: 'detached' });
 

@@ -236,6 +236,12 @@ test('a conversation with a host', async (t) => {
     }
   });
 
+  await t.test('the sample forecast is not private', async () => {
+    const state = await talk.ask('setState', { link: 'v=1&scene=forecast' });
+    assertHas(state, { private: false });
+    assert.match(state.link, /tab=now/);
+  });
+
   await t.test('a scenario that the host gave is not private under another seed', async () => {
     assertHas(await talk.ask('setState', { link: 'scenario={"version":1,"name":"a"}&seed=77' }), { private: false });
   });

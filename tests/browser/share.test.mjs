@@ -1,6 +1,7 @@
 // The Embed half of the Share dialog. links.test.mjs covers the Link half, and next.test.mjs builds the React code.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { FORMATS } from '../../web/shell/share/code.mjs';
 import { kindsFor } from '../../web/shell/share/kinds.mjs';
@@ -8,7 +9,7 @@ import { siteAddress, useBrowser } from './harness/browser.mjs';
 import { untilStatus } from './harness/element.mjs';
 import { AXE, axeFindings } from './harness/figures.mjs';
 import { visitHost } from './harness/host.mjs';
-import { shareAs } from './harness/studio.mjs';
+import { drawStudioFrames, shareAs } from './harness/studio.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -29,9 +30,22 @@ test('Share previews an embed and writes its code', async (t) => {
     await page.getByRole('button', { name: 'Copy embed code' }).click();
     await page.getByText('Embed code copied.').waitFor();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
-    assert.equal(copied, `<script src="${site}embed.js"></script>\n<switch-yard state="${STATE.replaceAll('&', '&amp;')}" style="display: block; height: clamp(360px, 95svh, 520px)"></switch-yard>`);
-    assert.equal(await code('Hugo'), `{{< switchyard state="${STATE}" >}}`);
+    const [, label, poster] = copied.match(/ label="(.+?)" poster="(switchyard-\w+\.webp)"/) ?? [];
+    assert.equal(label, (await visited.state()).captions.title);
+    const element = `<switch-yard state="${STATE.replaceAll('&', '&amp;')}" label="${label}" poster="${poster}" style="display: block; height: clamp(360px, 95svh, 520px)">`;
+    assert.equal(copied, `<script src="${site}embed.js"></script>\n${element}</switch-yard>`);
+    assert.equal(await code('Hugo'), `{{< switchyard state="${STATE}" label="${label}" poster="${poster}" >}}`);
     assert.equal(await code('Frame URL'), `${site}?embed=1#${STATE}`);
+  });
+
+  await t.test('with a path as the address, which a link can’t use', async () => {
+    await page.getByLabel('Public address').fill('/switchyard');
+    assert.equal(await code('Frame URL'), `/switchyard/?embed=1#${STATE}`);
+    assert.match(await code('HTML'), /^<script src="\/switchyard\/embed.js">/);
+    await page.getByRole('button', { name: 'Link', exact: true }).click();
+    await page.getByText('This link only works on your computer').waitFor();
+    await page.getByLabel('Public address').fill('');
+    await page.getByRole('button', { name: 'Embed', exact: true }).click();
   });
 
   await t.test('for a hero, which plays and has no frame URL', async () => {
@@ -76,6 +90,25 @@ test('Share previews an embed and writes its code', async (t) => {
   assertNoErrors(visited);
 });
 
+test('the poster that Share saves is the one that its code names, and shows the prepared state under its caption', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&nodes=8&i=880:crash_node:n3&t=900&paused=1', settings });
+  const { page } = visited;
+  await shareAs(visited, 'Embed');
+  await page.locator('#share switch-yard').evaluate((/** @type {HTMLElementTagNameMap['switch-yard']} */ preview) => preview.load());
+  await drawStudioFrames(page.frames()[1]);
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save poster' }).click()]);
+  const bytes = await readFile(await saved.path());
+  assert.ok(bytes.length > 10_000 && bytes.length < 120_000, `${bytes.length} bytes`);
+
+  const code = await page.getByLabel('Embed code').inputValue();
+  const prepare = (/** @type {import('playwright-core').Page} */ host) => host.route(`**/${saved.suggestedFilename()}`, (route) => route.fulfill({ body: bytes, contentType: 'image/webp' }));
+  const host = await visitHost(t, code, { settings, prepare });
+  const poster = host.page.getByRole('button', { name: /n0?4 is down.* Start/ }).locator('img');
+  assert.equal(await poster.evaluate((/** @type {HTMLImageElement} */ image) => image.decode().then(() => image.naturalWidth)), 1024);
+  assertNoErrors(host);
+  assertNoErrors(visited);
+});
+
 test('the code of every kind of embed has its final size before the script arrives', async (t) => {
   const site = await siteAddress();
   const embeds = kindsFor(STATE).map(({ attributes }) => ({ page: site, attributes, colors: {} }));
@@ -88,7 +121,7 @@ test('the code of every kind of embed has its final size before the script arriv
 });
 
 test('only the 3D cluster shows a run that needs files or is very large', () => {
-  assert.deepEqual(kindsFor('v=1&scene=raft', 'Raft by hand').map(({ name }) => name), ['Raft by hand']);
+  assert.deepEqual(kindsFor('v=1&scene=raft', { standaloneScene: 'Raft by hand' }).map(({ name }) => name), ['Raft by hand']);
   for (const state of ['v=1&trace=0123abcd', 'v=1&incident=7', 'v=1&nodes=257']) {
     assert.deepEqual(kindsFor(state).filter(({ attributes }) => attributes.state).map(({ name }) => name), ['3D cluster']);
   }

@@ -14,6 +14,8 @@ const TITLE = 'Share or export';
  * @property {boolean} [canExport]
  * @property {boolean} [canHandOut] whether the scene can become an exercise
  * @property {string | null} [standaloneScene] the scene's name, if it has no cluster for a hero or a figure to show
+ * @property {'needed' | 'included' | null} [ownFiles] whether the link asks for the visitor's files, or contains one
+ * @property {string | null} [caption] the headline for this moment of the run, outside labs and incidents
  */
 
 /**
@@ -24,7 +26,7 @@ const TITLE = 'Share or export';
  */
 export function share(fragment, about, report, options = '{}') {
   /** @type {Options} */
-  const { opensEmbed, canExport, canHandOut, standaloneScene } = JSON.parse(options);
+  const { opensEmbed, canExport, canHandOut, ...run } = JSON.parse(options);
   document.getElementById('share')?.remove();
   const link = linkPanel(fragment, about, report);
   /** Made on demand, because its preview downloads and runs a second simulation. @type {typeof link | undefined} */
@@ -33,10 +35,10 @@ export function share(fragment, about, report, options = '{}') {
   const body = make('div', {});
   const [linkTab, embedTab] = ['Link', 'Embed'].map((name, index) => make('button', { onclick() { isEmbed = index === 1; show(); } }, name));
   function show() {
-    if (isEmbed) embed ??= embedPanel(fragment, standaloneScene);
+    if (isEmbed) embed ??= embedPanel(fragment, about, run);
     const panel = (isEmbed && embed) || link;
     [linkTab.ariaPressed, embedTab.ariaPressed] = [String(!isEmbed), String(isEmbed)];
-    if (body.firstChild !== panel.element) body.replaceChildren(panel.element);
+    if (body.firstChild !== panel.element) body.replaceChildren(panel.element, fragment && publicAddressField(panel.update, isEmbed ? 'embed' : 'link'));
     panel.update();
   }
   show();
@@ -53,7 +55,7 @@ export function share(fragment, about, report, options = '{}') {
   }
   const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: () => dialog.close() });
   const tabs = make('div', { className: 'segments tabs' }, linkTab, fragment && embedTab, exportTab);
-  const card = make('div', { className: 'card' }, make('h1', {}, TITLE), tabs, body, fragment && publicAddressField(show), close);
+  const card = make('div', { className: 'card' }, make('h1', {}, TITLE), tabs, body, close);
   const dialog = make('dialog', { id: 'share', ariaLabel: TITLE }, card);
   // After Back or Forward, its link would no longer match the page.
   const dismiss = () => dialog.close();

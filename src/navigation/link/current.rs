@@ -6,6 +6,7 @@ use switchyard_controls::intent::Tab;
 use switchyard_controls::location::Workspace;
 use switchyard_link::{Camera, Display, Files, Link, Origin, report};
 use switchyard_model::Price;
+use switchyard_view::captions::Topic;
 
 use super::Share;
 use crate::driver::Simulation;
@@ -19,6 +20,7 @@ use crate::state::link::{Opener, RunLink, address, shown};
 use crate::state::messages::Interacted;
 use crate::state::modes::LinkState;
 use crate::state::page::Page;
+use crate::views::captions::Captions;
 
 /// The expensive parts of the link, with their cache keys.
 #[derive(Default)]
@@ -36,7 +38,7 @@ pub(super) fn update(
     (labs, comparison, forecast, planning): (Res<Labs>, Res<Comparison>, Res<Forecast>, Res<Planning>),
     (opener, mut extras): (NonSend<Opener>, ResMut<StateExtras>),
     (mut interactions, mut share_requests): (MessageReader<Interacted>, MessageReader<Share>),
-    link_state: Res<State<LinkState>>,
+    (link_state, captions): (Res<State<LinkState>>, Res<Captions>),
     mut cache: Local<Cache>,
 ) {
     let is_opening = *link_state == LinkState::Opening;
@@ -106,14 +108,19 @@ pub(super) fn update(
     }));
     if let Some(tab) = share_tab {
         let scene = simulation.scene();
+        let origin = cache.link.as_ref().map(|link| &link.origin);
+        // A link has the selection, but not a notice that may be covering the story.
+        let caption =
+            if captions.shown().topic == Topic::Selection { captions.shown() } else { captions.story() };
         let options = &serde_json::json!({
             "opensEmbed": tab == Share::Embed,
             "canExport": true,
             "canHandOut": scene.and_then(|scene| scene.session.as_ref()?.exercise()).is_some(),
             "standaloneScene": scene.filter(|scene| scene.covers_cluster()).map(|scene| scene.id.title()),
+            "ownFiles": origin.and_then(|origin| shown::own_files(origin, contains_own_file)),
+            "caption": (!page.is_in_lesson()).then_some(&caption.title),
         })
         .to_string();
-        let origin = cache.link.as_ref().map(|link| &link.origin);
         let report = &report(origin, time.world());
         let about = origin.map_or("", Origin::about);
         match shown::for_sharing(&browser) {

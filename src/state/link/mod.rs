@@ -7,6 +7,4 @@ pub(crate) mod shown;
 
 pub(crate) use opener::{COVERED_RUN_KEY, Opener, OpenerState};
 pub(crate) use request::{Arrival, Request, refusal};
-pub(crate) use shown::{
-    RunLink, fragment, has_own_files, is_private, plan_link, share_plan, share_round, shown,
-};
+pub(crate) use shown::{RunLink, fragment, has_own_files, plan_link, share_plan, share_round, shown};

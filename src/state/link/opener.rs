@@ -89,7 +89,7 @@ impl Opener {
     /// Restarts an embedded figure from the link that its author gave it, unless the visitor's own file is running.
     /// Returns whether it did.
     pub(crate) fn restart_figure(&mut self) -> bool {
-        let link = self.browser.figure_start().filter(|_| !shown::is_private());
+        let link = self.browser.figure_start().filter(|_| !shown::has_own_files());
         link.is_some_and(|link| self.open(&link).is_ok())
     }
 

@@ -70,7 +70,8 @@ pub(crate) fn is_private() -> bool {
 
 /// Like [`is_private`], except that the site's samples don't count.
 pub(crate) fn has_own_files() -> bool {
-    is_private() && !SHOWN.with_borrow(|shown| shown.as_ref().is_some_and(|run| run.link.origin.is_sample()))
+    let is_sample = |run: &RunLink| run.link.origin.is_sample() && !run.contains_own_file;
+    is_private() && !SHOWN.with_borrow(|shown| shown.as_ref().is_some_and(is_sample))
 }
 
 /// The fragment for the address bar. Browsers store and sync URLs, so only Share puts a user's file in a link.
@@ -88,13 +89,21 @@ pub(crate) fn plan_link(source: &RunSource, import: &Import, what_if: Option<Que
 
 /// Opens the Share dialog with such a link.
 pub(crate) fn share_plan(browser: &Browser, link: &Link, report: &str) {
-    let has_files = link.origin.base.needs_files() && !link.origin.is_sample();
-    let about = if has_files || !link.hardware_files().is_empty() {
-        link.origin.about()
-    } else {
-        "The link opens this form with your settings and your question."
+    let files = own_files(&link.origin, !link.hardware_files().is_empty());
+    let about = match files {
+        Some(_) => link.origin.about(),
+        None => "The link opens this form with your settings and your question.",
     };
-    share(browser, link, about, report);
+    share(browser, link, about, report, files);
+}
+
+/// How a link relates to the visitor's files, for the options of the Share dialog.
+pub(crate) fn own_files(origin: &Origin, contains_own_file: bool) -> Option<&'static str> {
+    if origin.base.needs_files() && !origin.is_sample() {
+        Some("needed")
+    } else {
+        contains_own_file.then_some("included")
+    }
 }
 
 /// Opens the Share dialog with a link to a lab's current round.
@@ -107,11 +116,12 @@ pub(crate) fn share_round(browser: &Browser, lab: &Base, session: &Session) {
         &link,
         "The link opens this round with the same jobs, but without your schedule.",
         &report,
+        None,
     );
 }
 
-fn share(browser: &Browser, link: &Link, about: &str, report: &str) {
-    let options = "{}";
+fn share(browser: &Browser, link: &Link, about: &str, report: &str, own_files: Option<&str>) {
+    let options = &serde_json::json!({ "ownFiles": own_files }).to_string();
     match Writer::default().write(link) {
         Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report, options }),
         Err(why) => browser.run(Command::Share { fragment: "", about: &why.to_string(), report, options }),

@@ -2,16 +2,20 @@
 
 import { readFile } from 'node:fs/promises';
 
+/** Each frame that is copied into a picture must really be drawn. @param {import('playwright-core').Frame} frame */
+export function drawStudioFrames(frame) {
+  return frame.evaluate(() => {
+    const { frameDrawn } = Object(window.switchyardShell).studio;
+    Object.assign(window.switchyardShell, { studio: { ...Object(window.switchyardShell).studio, frameDrawn() { window.deferredDrawing?.draw(); frameDrawn(); } } });
+  });
+}
+
 /**
  * @param {import('./visit.mjs').Visit} visited
  * @param {'picture' | 'clip'} kind
  */
 export async function openStudio(visited, kind) {
-  // Each frame that the dialog copies must really be drawn.
-  await visited.page.evaluate(() => {
-    const { frameDrawn } = Object(window.switchyardShell).studio;
-    Object.assign(window.switchyardShell, { studio: { ...Object(window.switchyardShell).studio, frameDrawn() { window.deferredDrawing?.draw(); frameDrawn(); } } });
-  });
+  await drawStudioFrames(visited.page.mainFrame());
   await visited.act({ export: 'open' });
   await visited.press(`Create a ${kind}`);
   return visited.page.getByRole('dialog', { name: `Export a ${kind}` });

@@ -2,16 +2,16 @@
 
 /**
  * @typedef {object} Embed
- * @property {string} page the URL of the app, without a fragment
+ * @property {string} page the URL or the path of the app, without a fragment
  * @property {Record<string, string>} attributes of the element; a boolean one has an empty value
  * @property {Record<string, string>} colors by role, such as `running`
  */
 
-/** @type {Record<string, { write(embed: Embed): string, advice: string, isFrame?: boolean }>} */
+/** @type {Record<string, { write(embed: Embed): string, advice: string, posterPlace?: string, isFrame?: boolean }>} */
 export const FORMATS = {
-  HTML: { write: html, advice: 'Paste this into your page.' },
-  Hugo: { write: hugo, advice: 'Your site needs the Switchyard folder and its shortcode.' },
-  React: { write: react, advice: 'Paste this into a React 19 or Next.js component.' },
+  HTML: { write: html, advice: 'Paste this into your page.', posterPlace: 'in the page’s folder' },
+  Hugo: { write: hugo, advice: 'Your site needs the Switchyard folder and its shortcode.', posterPlace: 'in static/' },
+  React: { write: react, advice: 'Paste this into a React 19 or Next.js component.', posterPlace: 'in public/' },
   'Frame URL': { write: frameUrl, isFrame: true, advice: 'For sites that only accept frames. A frame can’t see your page’s theme, so choose Light or Dark.' },
 };
 
@@ -30,16 +30,16 @@ function hugo({ attributes, colors }) {
 /** React 19 loads an async script once, however many components render it. @param {Embed} embed */
 function react({ page, attributes, colors }) {
   const style = styleOf(attributes, colors).map(([name, value]) => `  ${name.startsWith('--') ? `'${name}'` : name.replace('aspect-ratio', 'aspectRatio')}: '${value}',`);
-  const props = [...markup(attributes), 'style={{', ...style, '}}'];
+  const props = [...markup({ ...attributes, ...(attributes.poster && { poster: `/${attributes.poster}` }) }), 'style={{', ...style, '}}'];
   return ['<>', `  <script async ${source(page)} />`, '  <switch-yard', ...props.map((line) => `    ${line}`), '  />', '</>'].join('\n');
 }
 
-/** The frame sets the height. @param {Embed} embed */
-function frameUrl({ page, attributes: { height, ...attributes }, colors }) {
+/** The frame sets the height, and has no poster. @param {Embed} embed */
+function frameUrl({ page, attributes: { height, label, poster, ...attributes }, colors }) {
   const { figure, state, ...options } = attributes;
   const palette = Object.entries(colors).map((pair) => pair.join(':')).join(';');
   if (!figure) return `${page}?${new URLSearchParams({ embed: '1', ...options, ...(palette && { colors: palette }) })}#${state}`;
-  return `${new URL('figure/index.html', page)}#${new URLSearchParams([...Object.entries(attributes), ...prefixed('color-', colors)])}`;
+  return `${beside(page, 'figure/index.html')}#${new URLSearchParams([...Object.entries(attributes), ...prefixed('color-', colors)])}`;
 }
 
 /**
@@ -55,7 +55,12 @@ function styleOf(attributes, colors) {
 
 /** @param {string} page */
 function source(page) {
-  return markup({ src: new URL('embed.js', page).href })[0];
+  return markup({ src: beside(page, 'embed.js') })[0];
+}
+
+/** @param {string} page @param {string} file */
+function beside(page, file) {
+  return page.slice(0, page.lastIndexOf('/') + 1) + file;
 }
 
 /** HTML and JSX escape attributes in the same way. @param {Record<string, string>} attributes */

@@ -2,9 +2,10 @@
 
 import { PALETTE } from '../../figure/style.js';
 import { make } from '../make.mjs';
-import { linkTo } from '../public-address.mjs';
+import { embeddedPage } from '../public-address.mjs';
 import { FORMATS } from './code.mjs';
 import { downloadOf, kindsFor, RACKS } from './kinds.mjs';
+import { posterName, savePoster } from './poster.mjs';
 import { paintPreview, showPreview } from './preview.mjs';
 import { choice, copyField } from './widgets.mjs';
 
@@ -13,12 +14,19 @@ const DEFAULTS = { ...PALETTE, surface: ['#ffffff', '#121a28'] };
 /** As in web/embed/colors.js. A 3D scene derives missing ones from the first, so its code has all three or none. */
 const HERO_JOBS = { running: '#795acf', reserved: '#4da2ed', yours: '#e773b4' };
 
+const NEEDS_FILES = 'Your files aren’t in this code, so readers would only be asked for them. To show this run, export a picture or a clip.';
+
 /** The author's colors by role, kept for the next dialog. @type {Map<string, string>} */
 const picked = new Map();
 
-/** @param {string} fragment @param {string | null} [standaloneScene] */
-export function embedPanel(fragment, standaloneScene) {
-  const kinds = kindsFor(fragment, standaloneScene);
+/**
+ * @param {string} fragment
+ * @param {string} about what the link carries
+ * @param {import('./kinds.mjs').Run} run
+ */
+export function embedPanel(fragment, about, run) {
+  const kinds = kindsFor(fragment, run);
+  const aboutFiles = run.ownFiles ? { needed: NEEDS_FILES, included: about }[run.ownFiles] : '';
   const kind = make('select', { onchange: showKind }, ...kinds.map(({ name }) => make('option', {}, name)));
   const theme = choice('Theme', { '': 'Match my page', light: 'Light', dark: 'Dark' }, update);
   const format = choice('Format', Object.fromEntries(Object.keys(FORMATS).map((name) => [name, name])), update);
@@ -29,9 +37,23 @@ export function embedPanel(fragment, standaloneScene) {
   const download = make('p', { className: 'fine' });
   const { field, status, copy } = copyField();
   field.ariaLabel = 'Embed code';
+  const warning = make('p', { className: 'note', ariaLive: 'polite' });
+  const save = make('button', { onclick: saveAndTell }, 'Save poster');
+  let isSaving = false;
+
+  async function saveAndTell() {
+    if (isSaving) return;
+    [isSaving, status.textContent] = [true, 'Drawing the poster…'];
+    status.textContent = await savePoster(preview, fragment).then(
+      () => `Saved ${posterName(fragment)}. Put it ${FORMATS[format.value].posterPlace}.`,
+      (error) => `The poster wasn’t saved. ${error.message}`,
+    );
+    isSaving = false;
+  }
 
   function showKind() {
-    const { attributes, colors } = kinds[kind.selectedIndex];
+    const { attributes, colors, note } = kinds[kind.selectedIndex];
+    warning.textContent = note ?? aboutFiles;
     swatches.replaceChildren(...Object.entries(colors).map(([name, label]) => {
       const input = make('input', { type: 'color', name, oninput() { picked.set(name, input.value); update(); } });
       return make('label', {}, input, label);
@@ -54,15 +76,19 @@ export function embedPanel(fragment, standaloneScene) {
     const shown = fixed ?? document.documentElement.dataset.theme ?? 'dark';
     for (const input of swatches.querySelectorAll('input')) input.value = swatch[input.name] ?? DEFAULTS[input.name][Number(shown === 'dark')];
     paintPreview(preview, shown, colors);
-    const { write, advice } = FORMATS[format.value];
-    field.value = write({ page: linkTo(''), attributes: { ...attributes, ...(fixed && { theme: fixed }) }, colors });
-    if (status.textContent !== advice) status.textContent = advice;
+    const { write, advice, posterPlace } = FORMATS[format.value];
+    // The picture goes with the caption: both describe the prepared moment.
+    const poster = attributes.label && posterPlace && posterName(fragment);
+    save.hidden = !poster;
+    field.value = write({ page: embeddedPage(), attributes: { ...attributes, ...(poster && { poster }), ...(fixed && { theme: fixed }) }, colors });
+    const steps = poster ? `${advice} Save the poster, and put it ${posterPlace}.` : advice;
+    if (status.textContent !== steps) status.textContent = steps;
   }
 
   showKind();
-  const buttons = make('div', { className: 'buttons' }, make('button', { className: 'gold', onclick: copy }, 'Copy embed code'));
+  const buttons = make('div', { className: 'buttons' }, make('button', { className: 'gold', onclick: copy }, 'Copy embed code'), save);
   const element = make('div', { className: 'embed' },
-    make('div', { className: 'options' }, make('label', {}, 'Embed as', kind), make('div', {}, make('h2', {}, 'Theme'), theme.element), palette),
+    make('div', { className: 'options' }, make('label', {}, 'Embed as', kind), warning, make('div', {}, make('h2', {}, 'Theme'), theme.element), palette),
     preview,
     make('div', { className: 'code' }, make('h2', {}, 'Code'), format.element, field, download, buttons, status));
   return { element, update };

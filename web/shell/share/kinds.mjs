@@ -7,7 +7,15 @@ const FIGURE_NODES = 256;
 /** A hero has no controls with which a reader could undo these. */
 const NOT_FOR_HERO = /^(paused|event|end|tab|sel|open|cam)=/;
 
-/** @typedef {{ name: string, attributes: Record<string, string>, colors: Record<string, string> }} Kind `colors` has the label of each role. */
+/**
+ * @typedef {object} Kind
+ * @property {string} name
+ * @property {Record<string, string>} attributes
+ * @property {Record<string, string>} colors the label of each role
+ * @property {string} [note] what the author may not expect
+ */
+
+/** @typedef {Pick<import('../share.mjs').Options, 'standaloneScene' | 'ownFiles' | 'caption'>} Run */
 
 /** A hero only takes the hue of this color, so its swatch starts out as dark as the racks. */
 export const RACKS = '#2b2b2b';
@@ -31,19 +39,21 @@ export function downloadOf(attributes) {
 
 /**
  * @param {string} state the fragment of the run's link
- * @param {string | null} [standaloneScene] the scene's name, if it has no cluster
+ * @param {Run} [run]
  * @returns {Kind[]}
  */
-export function kindsFor(state, standaloneScene) {
+export function kindsFor(state, { standaloneScene, ownFiles, caption } = {}) {
+  // A caption may name things in files that the link leaves out. A standalone scene has a title and a picture of its own.
+  const label = ownFiles !== 'needed' && !standaloneScene && caption;
   /** @type {Kind[]} */
   const always = [
-    { name: '3D cluster', attributes: { state }, colors: { ...JOBS, ...CARD } },
-    { name: 'Hero for a front page', attributes: { hero: '' }, colors: HERO },
+    { name: '3D cluster', attributes: { state, ...(label && { label }) }, colors: { ...JOBS, ...CARD } },
+    { name: 'Hero for a front page', attributes: { hero: '' }, colors: HERO, note: 'This hero shows the default cluster, not your run.' },
   ];
   // Only the app can ask its reader for files, or show a standalone scene or a very large cluster.
   const keys = new URLSearchParams(state);
   if (standaloneScene) return [{ ...always[0], name: standaloneScene }];
-  if ([...keys.keys()].some((key) => /^(trace|incident)/.test(key)) || Number(keys.get('nodes')) > FIGURE_NODES) return always;
+  if (ownFiles === 'needed' || [...keys.keys()].some((key) => /^(trace|incident)/.test(key)) || Number(keys.get('nodes')) > FIGURE_NODES) return always;
   return [
     ...always,
     { name: 'Hero of this run', attributes: { hero: '', state: state.split('&').filter((pair) => !NOT_FOR_HERO.test(pair)).join('&') }, colors: HERO },

@@ -7,7 +7,7 @@ import { download } from '../save.mjs';
 import { build } from '../site.mjs';
 import { drawFrames } from './frames.mjs';
 
-export { frameDrawn } from './frames.mjs';
+export { drawFrames, frameDrawn } from './frames.mjs';
 
 /** @type {[string, number, number][]} */
 const SIZES = [['Small', 800, 450], ['720p', 1280, 720], ['1080p', 1920, 1080], ['4K', 3840, 2160], ['Square', 1080, 1080], ['Portrait', 1080, 1920]];
