@@ -30,8 +30,8 @@ fn a_selected_entry_has_the_headline_and_escape_leaves_it_before_closing_details
 #[test]
 fn a_healthy_job_shows_its_traffic_only_while_details_is_closed() {
     let mut app = TestApp::paused();
-    act(&mut app, Intent::Select(Some(Thing::Job(JobId(7)))));
-    assert_eq!(app.state()["hardware"]["network"]["job"], 7);
+    act(&mut app, Intent::Select(Some(Thing::Job(JobId(27)))));
+    assert_eq!(app.state()["hardware"]["network"]["job"], 27);
     act(&mut app, Intent::OpenTab(Tab::Queue));
     assert!(app.state()["hardware"]["network"].is_null());
 }

@@ -14,6 +14,7 @@ mod long_visits;
 mod modes;
 mod navigation;
 mod navigation_laws;
+mod opening;
 mod pointing;
 mod random_actions;
 mod recorded;

@@ -1,7 +1,7 @@
 // The scenes, for pages that don't load the app. src/tests/scenes.rs checks this list against their definitions.
 
 export const SCENES = [
-  { name: "cluster", title: "A small cluster", link: "v=1&scene=cluster" },
+  { name: "cluster", title: "A small cluster", link: "v=1&scene=cluster&workload=level" },
   { name: "llama3", title: "Llama 3's 16,384 GPUs", link: "v=1&scene=llama3" },
   { name: "inference", title: "Inference beside training", link: "v=1&scene=inference" },
   { name: "raft", title: "Raft by hand", link: "v=1&scene=raft" },

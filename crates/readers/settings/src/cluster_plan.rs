@@ -23,7 +23,7 @@ pub const MOST_TEAMS: usize = 50;
 /// The size and the policy of a cluster that no file describes.
 pub const DEFAULT_NODES: u32 = 32;
 pub const DEFAULT_POLICY: &str = "easy-machine";
-/// The first screen's seed, chosen so that the queue reacts within seconds when backfill is turned off.
+/// The seed of the built-in scenes, chosen so that the queue reacts within seconds when backfill is turned off.
 pub const FIRST_SEED: u64 = 56;
 
 const MAX_DURATION: SimDuration = SimDuration::from_secs(365 * 86_400);
@@ -51,9 +51,14 @@ pub fn stored_key(setting: &Setting) -> String {
 }
 
 impl ClusterPlan {
-    /// The cluster that a first-time visitor sees.
+    /// The small cluster with the research mix, from which the other scenes start.
     pub fn first() -> Self {
         ClusterPlan { spec: Defaults::NewVisit.spec() }
+    }
+
+    /// What a visit without a link gets. Its queue is level, so that any change in it is the visitor's doing.
+    pub fn opening() -> Self {
+        Self::first_with(&[(&table::MIX, MixKind::Level.name())])
     }
 
     /// The GPU count and the failure rate of Llama 3's training (arXiv 2407.21783). The rest is assumed.

@@ -6,7 +6,7 @@
 //! A mix has 2,000 jobs for every 256 GPUs outside the training run, up to 10,000. Beyond that, from 1,280 GPUs, the
 //! jobs get longer instead, so that the mix covers as many days on a large cluster as on a small one. The first ones
 //! fill the cluster within three minutes, and the rest arrive at random. No job but the training run takes more than
-//! half of the remaining nodes.
+//! half of the remaining nodes. `level_mix.rs` has the one mix whose arrivals aren't random.
 
 use std::fmt;
 use std::str::FromStr;
@@ -19,7 +19,7 @@ use switchyard_workload::{LoadScale, Workload};
 
 use crate::job_changes::{JobChanges, scaled};
 use crate::pool::Pool;
-use crate::{Setting, table};
+use crate::{Setting, level_mix, table};
 
 /// The ID of the large job in the training mix.
 pub const TRAINING_JOB: JobId = JobId(1);
@@ -38,11 +38,12 @@ pub enum MixKind {
     Training,
     Distributed,
     Small,
+    Level,
 }
 
 impl MixKind {
-    pub const ALL: [MixKind; 4] =
-        [MixKind::Research, MixKind::Training, MixKind::Distributed, MixKind::Small];
+    pub const ALL: [MixKind; 5] =
+        [MixKind::Research, MixKind::Training, MixKind::Distributed, MixKind::Small, MixKind::Level];
 
     pub const fn name(self) -> &'static str {
         match self {
@@ -50,13 +51,14 @@ impl MixKind {
             MixKind::Training => "training",
             MixKind::Distributed => "distributed",
             MixKind::Small => "small",
+            MixKind::Level => "level",
         }
     }
 
     /// The GPUs of a job for which the `yard` generator drew `gpus`, which is 1 to 64.
     const fn size(self, gpus: u32) -> u32 {
         match self {
-            MixKind::Research | MixKind::Training => gpus,
+            MixKind::Research | MixKind::Training | MixKind::Level => gpus,
             MixKind::Distributed if gpus < 8 => 8 * gpus,
             MixKind::Distributed => 2 * gpus,
             MixKind::Small if gpus > 4 => 1,
@@ -108,8 +110,12 @@ impl Mix {
 
     /// The mix as a link has it by default.
     pub const fn new(kind: MixKind) -> Self {
-        // Over a month, a load above 100% would build an ever longer queue.
-        let load = if matches!(kind, MixKind::Training) { 95 } else { Self::YARD_LOAD };
+        let load = match kind {
+            // Over a month, a load above 100% would build an ever longer queue.
+            MixKind::Training => 95,
+            MixKind::Level => level_mix::LOAD,
+            _ => Self::YARD_LOAD,
+        };
         Mix { kind, load, run_nodes: None, run_days: 30 }
     }
 
@@ -188,10 +194,10 @@ impl Mix {
         if self.demand(pool) < 0.05 { 0 } else { self.unlimited_job_count(pool).min(MOST_JOBS) }
     }
 
-    /// As many jobs for each GPU as the `yard` generator has.
+    /// As many jobs for each GPU as the `yard` generator has. The level mix has shorter ones, and needs twice as many to last a day.
     fn unlimited_job_count(&self, pool: &Pool) -> u32 {
         let left = pool.units.saturating_sub(self.training_nodes(pool) * pool.units_per_node());
-        YARD_JOBS * left.div_ceil(YARD_GPUS).max(1)
+        YARD_JOBS * left.div_ceil(YARD_GPUS).max(1) * if self.kind == MixKind::Level { 2 } else { 1 }
     }
 
     /// # Errors
@@ -234,6 +240,10 @@ impl Mix {
     /// The jobs besides a training run, each with its submit time.
     fn smaller_jobs(&self, pool: &Pool, seed: u64) -> Vec<(SimTime, Job)> {
         let (total, demand) = (self.job_count(pool) as usize, self.demand(pool));
+        let too_many = f64::from(self.unlimited_job_count(pool)) / f64::from(MOST_JOBS);
+        if self.kind == MixKind::Level {
+            return level_mix::jobs(pool, self.load, total as u32, too_many.max(1.0), seed);
+        }
         let drawn = yard((total + YARD_BURST + 1) as u32, seed);
         let free_nodes = pool.nodes.saturating_sub(self.training_nodes(pool));
         let largest = (free_nodes / 2).max(1) * pool.units_per_node();
@@ -245,7 +255,7 @@ impl Mix {
         let drawn_work: f64 = drawn[..total].iter().map(|job| work(job, runtime(job))).sum();
         let stretch = match self.training_time() {
             Some(time) => demand * time.as_secs_f64() / drawn_work,
-            None => f64::from(self.unlimited_job_count(pool)) / f64::from(MOST_JOBS),
+            None => too_many,
         }
         .max(1.0);
         let mut jobs: Vec<Job> = drawn[..total].to_vec();

@@ -109,11 +109,20 @@ pub fn cluster(plan: &ClusterPlan, given: &PlanFiles) -> Result<Cluster, Refusal
 }
 
 impl RunSource {
-    /// The run that a first-time visitor sees.
+    /// The run of [`ClusterPlan::first`].
     pub fn first() -> Self {
-        Self::planned(&ClusterPlan::first(), &PlanFiles::default()).unwrap_or_else(|refusal| {
-            debug_assert!(false, "the first screen's plan is impossible: {refusal:?}");
-            Self::yard(None, ClusterPlan::first().seed())
+        Self::built_in(&ClusterPlan::first())
+    }
+
+    /// The run that a first-time visitor sees.
+    pub fn opening() -> Self {
+        Self::built_in(&ClusterPlan::opening())
+    }
+
+    fn built_in(plan: &ClusterPlan) -> Self {
+        Self::planned(plan, &PlanFiles::default()).unwrap_or_else(|refusal| {
+            debug_assert!(false, "a built-in plan is impossible: {refusal:?}");
+            Self::yard(None, plan.seed())
         })
     }
 

@@ -33,7 +33,7 @@ use switchyard_fabric::Hardware;
 use switchyard_model::Price;
 use switchyard_scheduler::Policy;
 use switchyard_settings::cluster_plan::{ClusterPlan, MOST_NODES};
-use switchyard_settings::mix::Mix;
+use switchyard_settings::mix::{Mix, MixKind};
 use switchyard_settings::{FrontEnd, JobOrigin, PolicySpec, Setting, table};
 use switchyard_workload::LoadScale;
 pub use teams::TeamTable;
@@ -106,17 +106,19 @@ impl ClusterBuilder {
         builder
     }
 
-    /// The form for a visitor who opens it to describe a new cluster. The built-in clusters are overloaded so that their scene has
-    /// a queue, which would make every answer depend on the length of the run. A cluster that someone planned keeps its load.
+    /// The form for a visitor who opens it to describe a new cluster. The built-in clusters are overloaded or paced so that their
+    /// scene has a queue, which would distort every answer. A cluster that someone planned keeps its jobs.
     pub fn for_new_cluster(source: &RunSource, nodes: u32, import: &Import) -> ClusterBuilder {
         let mut builder = ClusterBuilder::new(source, nodes, import);
         let is_built_in = source.plan().is_none_or(|planned| {
-            let mut first = ClusterPlan::first();
+            let is_opening = planned.plan.mix().kind == MixKind::Level;
+            let mut first = if is_opening { ClusterPlan::opening() } else { ClusterPlan::first() };
             (first.spec.seed, first.spec.policy) = (planned.plan.spec.seed, planned.plan.spec.policy.clone());
             first.spec.price.clone_from(&planned.plan.spec.price);
             planned.plan == first && planned.files.is_empty()
         });
         if is_built_in {
+            builder.plan.spec.mix = ClusterPlan::first().spec.mix;
             builder.plan.set_load(Mix::STEADY_LOAD);
         }
         builder.calibration.get_or_insert_default();

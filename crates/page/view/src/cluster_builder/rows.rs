@@ -205,6 +205,7 @@ impl JobChanges<'_> {
                 (MixKind::Training, None) => ("Large training run", "and smaller jobs".to_owned()),
                 (MixKind::Distributed, _) => ("Distributed jobs", format!("{jobs} of 8 to 128 GPUs")),
                 (MixKind::Small, _) => ("Small jobs", format!("{jobs} of 1 to 4 GPUs")),
+                (MixKind::Level, _) => ("Level queue", format!("{jobs} that arrive at an even pace")),
             };
             Choice::new(kind.name(), title, note)
         };

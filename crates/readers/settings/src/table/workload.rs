@@ -11,7 +11,7 @@ const NEEDS_THE_SAME_JOBS: (FrontEnd, &str) =
 
 pub static MIX: Setting = Setting {
     aliases: &["workload"],
-    help: "Generate jobs to fit the cluster: research, training, distributed or small\n\n\
+    help: "Generate jobs to fit the cluster: research, training, distributed, small or level\n\n\
            These are the workloads in the web page's Build a cluster form. Set their load with --load, as in --load 90%gpu.",
     example: "small",
     defaults: &[(LinkV1, "research")],
