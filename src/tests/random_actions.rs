@@ -76,7 +76,13 @@ impl Visitor {
             }
             Command::Partition(side) => side.iter().filter_map(thing).collect(),
             _ => {
-                assert!(scene.staging.shows_gap && !scene.staging.hides_queue, "{:?}", self.caption);
+                // Jobs that a fault is stopping matter more than the gap.
+                let is_worse = matches!(self.caption.topic, Topic::Waiting | Topic::Requeued);
+                assert!(
+                    (scene.staging.shows_gap || is_worse) && !scene.staging.hides_queue,
+                    "{:?}",
+                    self.caption
+                );
                 vec![Thing::Signal, Thing::Node(NodeId(3)), Thing::Node(NodeId(31))]
             }
         };
@@ -132,9 +138,9 @@ fn visit(seed: u64, size: Vec2) {
             let before = visitor.app.simulation().world().interventions().len();
             visitor.press(action.clone());
             visitor.watch(ARRIVAL);
-            // There may be no leader to kill.
+            // There may be no leader to kill or to cut off.
             if visitor.app.simulation().world().interventions().len() == before {
-                assert_eq!(*action, Intent::KillLeader);
+                assert!(matches!(action, Intent::KillLeader | Intent::PartitionDuringWrite));
                 continue;
             }
             visitor.assert_subject_is_on_screen();

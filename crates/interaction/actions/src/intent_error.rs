@@ -8,10 +8,10 @@ use thiserror::Error;
 #[derive(Clone, Debug, PartialEq, Error)]
 pub enum IntentError {
     /// There is no leader, but one can be elected.
-    #[error("There is no leader to kill because an election is in progress.")]
+    #[error("There is no leader because an election is in progress.")]
     NoLeader,
     /// There is no leader, and no quorum to elect one.
-    #[error("There is no leader to kill: {0}.")]
+    #[error("There is no leader: {0}.")]
     NoQuorum(String),
     #[error("There is no node left to kill. Restart one first.")]
     NoNodeIsUp,

@@ -1,6 +1,6 @@
 //! The table of keyboard shortcuts, used for input handling, tooltips and the help page.
 
-use crate::intent::{CutDirection, Intent, LabIntent, Tab};
+use crate::intent::{Cut, CutDirection, Intent, LabIntent, Tab};
 use crate::page_command::PageCommand;
 use crate::scenes::Scene;
 use switchyard_actions::timeline::StopCondition;
@@ -44,7 +44,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('k'), Intent::KillLeader, "Kill the leader"),
     row(Key::Char('a'), Intent::OpenMenu, "Open the actions menu for the selection"),
     row(Key::Char('x'), Intent::KillOrRestartSelected, "Kill or restart the selection"),
-    row(Key::Char('p'), Intent::PartitionDuringWrite, "Partition the network, or isolate the selection"),
+    row(Key::Char('p'), Intent::PartitionDuringWrite, "Cut off the selection, or else the leader"),
     row(Key::Char('c'), Intent::TakePen(Some(CutDirection::Both)), "Draw a network partition"),
     row(Key::Char('h'), Intent::Heal, "Heal the network"),
     row(Key::Char('b'), Intent::ToggleBackfill, "Turn backfill on or off"),
@@ -132,8 +132,9 @@ pub fn key_for_command(command: &PageCommand) -> Option<String> {
 
 /// The key for this intent.
 pub fn key_of(intent: &Intent) -> Option<Key> {
-    // With a selection, these two intents have the same effect.
-    let intent = if *intent == Intent::CutSelected { &Intent::PartitionDuringWrite } else { intent };
+    // One key does either of these, depending on the selection.
+    let is_cut = matches!(intent, Intent::CutSelected | Intent::CutOff(Cut::Leader));
+    let intent = if is_cut { &Intent::PartitionDuringWrite } else { intent };
     ROWS.iter().find(|row| row.intent == *intent).map(|row| row.key)
 }
 

@@ -14,15 +14,16 @@ use std::sync::Arc;
 
 use cut::partition;
 pub use cut::{everyone, side_of, usual_side};
-pub use example_partitions::is_partitioned;
+pub use example_partitions::{Cut, is_partitioned};
 pub use pacing::Pacing;
 pub use power::{has_power, is_busy, power};
-use power::{kill_leader, power_of_all};
+use power::{leader, power_of_all};
 pub use repairs::repairs;
 use switchyard_model::{CollectTree, NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 pub use victim::node_to_kill;
 
+use crate::commands::describe_command;
 use crate::intent_error::IntentError;
 use crate::operations::Failure;
 use crate::policy::{policy_asked, policy_wanted};
@@ -35,13 +36,22 @@ use crate::your_job::JobIntent;
 /// An action on the cluster, which [`resolve`](Act::resolve) turns into commands for the world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Act {
-    KillNode { prefers_serving: bool },
+    KillNode {
+        prefers_serving: bool,
+    },
     KillLeader,
     Kill(Thing),
     Restart(Thing),
     KillOrRestartSelected,
-    PartitionNetwork,
-    PartitionDuringWrite,
+    /// Cuts off the selection, or else the leader.
+    PartitionNetwork {
+        awaits_write: bool,
+    },
+    /// With `awaits_write`, the leader is cut off just as it sends its next log entry.
+    CutOff {
+        cut: Cut,
+        awaits_write: bool,
+    },
     Partition(Vec<Endpoint>),
     CutSelected,
     Heal,
@@ -81,6 +91,23 @@ impl Act {
         action_of(self, now)
     }
 
+    /// Whether it acts on something that is selected.
+    pub fn is_on_selection(&self, now: &IntentContext<'_>) -> bool {
+        let target = match self {
+            Act::Kill(thing) | Act::Restart(thing) => Some(*thing),
+            Act::Do(command) => describe_command(now.world.fleet(), now.world.names(), command).target,
+            Act::KillLeader => now.world.leader().map(|(leader, _)| Thing::Replica(leader.id())),
+            _ => None,
+        };
+        now.selection.iter().any(|thing| match self {
+            Act::KillOrRestartSelected | Act::CutSelected => true,
+            Act::KillNode { .. } => thing.node().is_some(),
+            Act::PartitionNetwork { .. } => side_of(now.world, *thing).is_ok(),
+            Act::Partition(side) => side_of(now.world, *thing).is_ok_and(|own| own.iter().eq(side)),
+            _ => target == Some(*thing),
+        })
+    }
+
     /// Whether it is allowed while faults are hidden.
     pub const fn only_looks(&self) -> bool {
         matches!(self, Act::Do(Command::Submit { .. } | Command::SubmitJob(_)))
@@ -98,26 +125,19 @@ fn action_of(act: &Act, now: &IntentContext<'_>) -> Result<Action, IntentError> 
                 .ok_or(IntentError::NoNodeIsUp)?;
             Action::Apply(vec![Command::CrashNode(node)])
         }
-        Act::PartitionNetwork | Act::PartitionDuringWrite
-            if now.selection.iter().any(|thing| side_of(now.world, *thing).is_ok()) =>
-        {
-            return action_of(&Act::CutSelected, now);
+        Act::PartitionNetwork { .. } if act.is_on_selection(now) => return action_of(&Act::CutSelected, now),
+        &Act::PartitionNetwork { awaits_write } => {
+            return action_of(&Act::CutOff { cut: Cut::Leader, awaits_write }, now);
         }
-        Act::PartitionDuringWrite
-            if let Some((at, side)) = example_partitions::during_next_write(now.world) =>
-        {
-            Action::ApplyAt(at, vec![Command::Partition(side)])
-        }
-        Act::PartitionNetwork | Act::PartitionDuringWrite => {
-            let heal = is_partitioned(now.world).then_some(Command::Heal);
-            Action::Apply(
-                heal.into_iter()
-                    .chain([Command::Partition(example_partitions::next_side(now.world))])
-                    .collect(),
-            )
+        &Act::CutOff { cut, awaits_write } => {
+            let commands = vec![partition(now.world, cut.side(now.world)?)?];
+            match (awaits_write && cut == Cut::Leader).then(|| example_partitions::next_write(now.world)) {
+                Some(Some(at)) => Action::ApplyAt(at, commands),
+                _ => Action::Apply(commands),
+            }
         }
         Act::ToggleFailure(failure) => Action::Apply(failure.toggle(now.world)),
-        Act::KillLeader => Action::Apply(vec![kill_leader(now.world)?]),
+        Act::KillLeader => Action::Apply(vec![Command::CrashReplica(leader(now.world)?)]),
         Act::Kill(thing) => Action::Apply(power(now.world, *thing, false)?),
         Act::Restart(thing) => Action::Apply(power(now.world, *thing, true)?),
         Act::KillOrRestartSelected => {

@@ -25,7 +25,7 @@ impl Act {
     pub const fn pacing(&self) -> Pacing {
         match self {
             Act::KillNode { .. } => Pacing::Lease,
-            Act::PartitionNetwork | Act::PartitionDuringWrite => Pacing::ElectionOrLease,
+            Act::PartitionNetwork { .. } | Act::CutOff { .. } => Pacing::ElectionOrLease,
             Act::KillLeader
             | Act::Kill(_)
             | Act::Restart(Thing::Replica(_))
@@ -49,8 +49,8 @@ impl Act {
         match self {
             Act::KillNode { .. }
             | Act::KillLeader
-            | Act::PartitionNetwork
-            | Act::PartitionDuringWrite
+            | Act::PartitionNetwork { .. }
+            | Act::CutOff { .. }
             | Act::Heal
             | Act::RepairAll
             | Act::ToggleFailure(_)

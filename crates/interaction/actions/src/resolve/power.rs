@@ -1,6 +1,6 @@
 //! Resolves kill and restart intents.
 
-use switchyard_model::NodeId;
+use switchyard_model::{NodeId, ReplicaId};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{Command, World};
 
@@ -10,9 +10,9 @@ use crate::quorum::Quorum;
 use crate::thing::Thing;
 use crate::words::{rack_name, thing_name};
 
-pub(super) fn kill_leader(world: &World) -> Result<Command, IntentError> {
+pub(super) fn leader(world: &World) -> Result<ReplicaId, IntentError> {
     if let Some((leader, _)) = world.leader() {
-        return Ok(Command::CrashReplica(leader.id()));
+        return Ok(leader.id());
     }
     Err(Quorum::of(world).obstacle().map_or(IntentError::NoLeader, IntentError::NoQuorum))
 }

@@ -20,6 +20,7 @@ pub use parts::{
     ForecastIntent, InvestigateIntent, LabIntent, PresentIntent, ScriptIntent, TeachIntent,
 };
 use serde::{Deserialize, Serialize};
+pub use switchyard_actions::resolve::Cut;
 pub use switchyard_actions::your_job::JobIntent;
 pub use switchyard_engine::import::{FleetChoice, ImportIntent};
 pub use switchyard_exercises::raft_by_hand::RaftIntent;
@@ -81,10 +82,12 @@ pub enum Intent {
     KillNode,
     /// Like `KillNode`, but it prefers a node that serves a model.
     KillServingNode,
-    /// Partition the selection from the network. With no selection, each press switches to the next example partition.
+    /// Partition the selection from the network. With no selection, cut off the leader.
     PartitionNetwork,
-    /// Like `PartitionNetwork`, but a partition of replicas isolates the leader just as it sends its next log entry.
+    /// Like `PartitionNetwork`, but the leader is cut off just as it sends its next log entry.
     PartitionDuringWrite,
+    /// One of the partitions in the button's menu, whatever is selected.
+    CutOff(Cut),
     /// The run goes back to just before the visitor's last action, which stays available as a branch. It also takes back a restart.
     Undo,
     /// Open or close Build a cluster.

@@ -28,8 +28,11 @@ pub fn admit(
         // A lab decides how far its run goes.
         Playback(PlaybackCommand::GoTo { secs }) if is_in_lesson => Playback(PlaybackCommand::Seek { secs }),
         // Waiting for a write would run past a lab's step, or into the later actions of a run that was rewound.
-        Run(RunCommand::Act(Act::PartitionDuringWrite)) if is_in_lesson || facts.has_later_actions => {
-            Run(RunCommand::Act(Act::PartitionNetwork))
+        Run(RunCommand::Act(mut act)) if is_in_lesson || facts.has_later_actions => {
+            if let Act::PartitionNetwork { awaits_write } | Act::CutOff { awaits_write, .. } = &mut act {
+                *awaits_write = false;
+            }
+            Run(RunCommand::Act(act))
         }
         Run(RunCommand::Scene(SceneCommand::Raft(intent))) if facts.has_open_board => {
             Feature(FeatureCommand::Lab(LabIntent::Raft(intent)))

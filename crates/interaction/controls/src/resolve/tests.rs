@@ -32,7 +32,7 @@ fn killing_the_leader_names_the_replica_and_without_a_leader_says_so() {
         world.apply(Command::CrashReplica(id)).unwrap();
     }
     let refusal = resolve(&Intent::KillLeader, &at(&world, &[])).unwrap_err();
-    let said = "There is no leader to kill: 2 of 5 replicas are working, but a quorum needs 3.";
+    let said = "There is no leader: 2 of 5 replicas are working, but a quorum needs 3.";
     assert_eq!(refusal.to_string(), said);
 }
 

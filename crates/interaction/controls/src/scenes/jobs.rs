@@ -89,7 +89,10 @@ const fn is_fault_key(command: &RunCommand) -> bool {
     matches!(
         command,
         RunCommand::Act(
-            Act::KillNode { .. } | Act::KillLeader | Act::KillOrRestartSelected | Act::PartitionDuringWrite
+            Act::KillNode { .. }
+                | Act::KillLeader
+                | Act::KillOrRestartSelected
+                | Act::PartitionNetwork { awaits_write: true }
         )
     )
 }

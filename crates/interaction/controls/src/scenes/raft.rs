@@ -157,7 +157,7 @@ fn apply_act(act: &Act, session: &mut Session) -> Result<(), String> {
     let selected = if let Some(Selection::Replica(peer)) = session.selection { Some(peer) } else { None };
     match act {
         Act::Heal | Act::RepairAll => session.make(Move::Heal),
-        Act::PartitionNetwork | Act::PartitionDuringWrite | Act::CutSelected => {
+        Act::PartitionNetwork { .. } | Act::CutSelected => {
             session.make(Move::Partition(selected.map_or_else(|| minority(session), |peer| 1 << peer)))
         }
         Act::Kill(Thing::Replica(id)) => session.apply(&RaftIntent::Do(format!("kill:{}", id.letter()))),

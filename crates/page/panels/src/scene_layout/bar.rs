@@ -2,13 +2,13 @@
 
 use egui::{Context, Rect};
 use switchyard_actions::operations::Failure;
-use switchyard_controls::intent::{CutDirection, Intent};
+use switchyard_controls::intent::{Cut, CutDirection, Intent};
 use switchyard_view::layout::home::corner_button;
 use switchyard_view::scenes::{self, Button, ButtonIcon, Choice, SceneControl, SceneView};
 
 use super::inputs::{menu_button, scene_slider, segments, stepper, switch};
 use crate::control::{Control, Look};
-use crate::html::{self, Element, Menu, MenuId, Region, Slot, group, menu_item};
+use crate::html::{self, Element, Menu, MenuId, Region, Slot, group, menu_item, text};
 use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::ActionsPlace;
@@ -33,23 +33,16 @@ const fn minor_slider(control: &SceneControl) -> Option<&Choice> {
 }
 
 /// In two rows, a main control that comes first has a row to itself.
-pub(crate) fn controls(
-    ctx: &Context,
-    scene: &SceneView,
-    place: ActionsPlace,
-    has_add_job: bool,
-    out: &mut Outbox,
-) -> Element {
+pub(crate) fn controls(ctx: &Context, scene: &SceneView, place: ActionsPlace, out: &mut Outbox) -> Element {
     let has_two_rows = place == ActionsPlace::TwoRowsAbove;
     let is_tight = !has_two_rows && ctx.content_rect().width() < ROOMY;
-    let add_job = has_add_job.then_some(SceneControl::Button(Button::ADD_JOB));
-    let all = scene.controls.iter().chain(&add_job).enumerate();
-    let shown = all.filter(|(_, control)| !(has_add_job || is_tight) || minor_slider(control).is_none());
+    let is_cluster = scene.name.is_none();
+    let all = scene.controls.iter().enumerate();
+    let shown = all
+        .filter(|(_, control)| !(is_tight || is_cluster && has_two_rows) || minor_slider(control).is_none());
     let mut elements = Vec::from_iter(shown.map(|(index, control)| match control {
-        SceneControl::Button(view)
-            if view.icon == ButtonIcon::Partition && !has_two_rows && !is_tight && scene.cover.is_none() =>
-        {
-            partition(ctx, view)
+        SceneControl::Button(view) if view.icon == ButtonIcon::Partition && scene.cover.is_none() => {
+            partition(ctx, view, is_tight || has_two_rows)
         }
         SceneControl::Button(view) => {
             button(view, is_tight || has_two_rows && view.name.len() > LONGEST_IN_TWO_ROWS)
@@ -109,20 +102,41 @@ fn button(view: &Button, is_short: bool) -> Element {
         ButtonIcon::Failure { .. } => Some("failure"),
         _ => None,
     };
-    control.button(&view.intent, view.about).set_some("data-changes", changes)
+    let button = control.button(&view.intent, view.about).set_some("data-changes", changes);
+    if view.icon == ButtonIcon::Next { button.repeats() } else { button }
 }
 
-/// Partition the network, with an arrow that offers to draw the partition instead.
-fn partition(ctx: &Context, view: &Button) -> Element {
+/// Partition the network, with an arrow that lists the cuts.
+fn partition(ctx: &Context, view: &Button, is_short: bool) -> Element {
     const NAME: &str = "More ways to partition";
     const ABOUT: &str = "Draw a line between hosts, or circle a group of them, to cut them off from the rest";
+    let items = || {
+        let cuts = [
+            (Cut::Leader, "Cut off the leader", "Can the others carry on?"),
+            (Cut::Rack, "Cut off a rack", "What happens to its jobs?"),
+            (Cut::AllNodes, "Cut off every node", "How long can they run alone?"),
+        ];
+        let cuts = cuts.map(|(cut, name, question)| {
+            let item = group("button.described", [text("b", name), text("span.muted", question)]);
+            item.sends(&Intent::CutOff(cut))
+                .closes_menu()
+                .set("aria-label", name)
+                .set("aria-description", question)
+        });
+        let pens =
+            [("Draw a partition", CutDirection::Both), ("Draw a one-way partition", CutDirection::Out)].map(
+                |(label, direction)| menu_item(label, &Intent::TakePen(Some(direction))).set("title", ABOUT),
+            );
+        cuts.into_iter().chain(pens).collect()
+    };
     let arrow = Control::icon_only(NAME, Icon::Down, Look::Plain).html().set("title", NAME);
-    let arrow = Menu::new(MenuId::Partition, NAME).opened_by(ctx, arrow, || {
-        [("Draw a partition", CutDirection::Both), ("Draw a one-way partition", CutDirection::Out)]
-            .map(|(label, direction)| menu_item(label, &Intent::TakePen(Some(direction))).set("title", ABOUT))
-            .into()
-    });
-    group("div.split-button", [full_button(view, Look::Plain).button(&view.intent, view.about), arrow])
+    let main =
+        Control::new(if is_short { view.short } else { view.name }, Look::Plain).icon(Some(Icon::Partition));
+    let parts = [
+        main.button(&view.intent, view.about),
+        Menu::new(MenuId::Partition, NAME).opened_by(ctx, arrow, items),
+    ];
+    group("div.split-button", parts)
 }
 
 /// Shows Add a job in the corner of the scene, where the camera leaves room for it.

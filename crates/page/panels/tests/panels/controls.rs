@@ -4,7 +4,7 @@ use egui::{Shape, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use switchyard_actions::timeline::StopCondition;
-use switchyard_controls::intent::{Intent, LabIntent, Tab};
+use switchyard_controls::intent::{Cut, Intent, LabIntent, Tab};
 use switchyard_panels::UiColors;
 use switchyard_panels::html::receive_value;
 use switchyard_view::scenes::SceneControl;
@@ -130,7 +130,7 @@ fn the_main_controls_are_there_at_every_width() {
         let controls = [
             (["Kill a node", "Kill node"].as_slice(), Intent::KillNode),
             (&["Kill the leader", "Kill leader"], Intent::KillLeader),
-            (&["Partition the network", "Partition"], Intent::PartitionDuringWrite),
+            (&["Partition the network", "Partition"], Intent::CutOff(Cut::Leader)),
             (&["Backfill"], Intent::ToggleBackfill),
             (&["Play"], Intent::PlayPause),
         ];

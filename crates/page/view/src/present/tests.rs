@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::resolve::{Action, IntentContext};
+use switchyard_controls::intent::Cut;
 use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
@@ -53,7 +54,7 @@ fn an_election_stops_at_each_phase_and_ends_when_the_winner_leads() {
 fn a_partition_shows_the_minority_or_the_lease() {
     let slides = after(&[Intent::PartitionNetwork]).1.unwrap();
     assert_eq!(phases(&slides), ["Partition", "Vote", "New leader", "Minority", "Heal"]);
-    let slides = after(&[Intent::PartitionNetwork, Intent::PartitionNetwork]).1.unwrap();
+    let slides = after(&[Intent::CutOff(Cut::Rack)]).1.unwrap();
     assert_eq!(phases(&slides)[..4], ["Partition", "Lease", "Lease expires", "Requeue"]);
 }
 

@@ -1,7 +1,7 @@
 //! The kinds of controls that a scene can have, and the buttons that scenes share.
 
 use switchyard_actions::operations::Failure;
-use switchyard_controls::intent::{Intent, JobIntent};
+use switchyard_controls::intent::{Cut, Intent, JobIntent};
 use switchyard_controls::switch::SwitchView;
 
 /// One control in the action bar. A scene's main control is gold.
@@ -105,8 +105,8 @@ impl Button {
         name: "Partition the network",
         short: "Partition",
         icon: ButtonIcon::Partition,
-        about: "Split the network in two. Press again to heal it and cut off a rack instead, and then every node",
-        intent: Intent::PartitionDuringWrite,
+        about: "Cut off the leader from most of the other replicas",
+        intent: Intent::CutOff(Cut::Leader),
         is_main: false,
     };
     pub const ADD_JOB: Button = Button {

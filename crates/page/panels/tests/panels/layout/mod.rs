@@ -14,7 +14,7 @@ use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
-use switchyard_controls::intent::{Intent, JobIntent, LaneOf, Tab};
+use switchyard_controls::intent::{Cut, Intent, JobIntent, LaneOf, Tab};
 use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
@@ -63,7 +63,8 @@ fn the_four_actions_beside_their_baselines() {
         (Intent::KillLeader, 1),
         (Intent::PartitionNetwork, 1),
         (Intent::PartitionNetwork, 2),
-        (Intent::PartitionNetwork, 3),
+        (Intent::CutOff(Cut::Rack), 1),
+        (Intent::CutOff(Cut::AllNodes), 1),
         (Intent::ToggleBackfill, 1),
     ] {
         let mut without = first.clone();

@@ -30,6 +30,7 @@ pub(super) fn controls(session: &Session) -> Vec<SceneControl> {
         },
         false => Button {
             about: "Cut off the selected replica, or else a minority with the leader",
+            intent: Intent::PartitionDuringWrite,
             ..Button::PARTITION
         },
     };
