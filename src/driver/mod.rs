@@ -28,7 +28,7 @@ pub(crate) use imports::{Purpose, offer_file, offer_stored, save_scenario};
 pub(crate) use last_restart::LastRestart;
 pub(crate) use memory::MemoryWatch;
 pub(crate) use new_run::start_requested_run;
-pub(crate) use playback::{FIRST_SPEED, Playback, SpeedRequest, control_playback};
+pub(crate) use playback::{Playback, SpeedRequest, control_playback};
 pub(crate) use reading::Reading;
 pub(crate) use run::change_run;
 use switchyard_actions::baseline::{Swap, undo};

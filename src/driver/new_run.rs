@@ -30,7 +30,7 @@ use crate::state::page::Page;
 
 /// The initial run, advanced so that the first frame already shows a queue.
 pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
-    let mut first = Simulation::new(RunSource::first())?.in_scene(Scene::HOME.open());
+    let mut first = Simulation::new(RunSource::opening())?.in_scene(Scene::HOME.open());
     if has_link {
         first.is_placeholder = true;
         first.playback.pause();
@@ -114,8 +114,9 @@ impl Simulation {
         let mut next = Simulation::of(opening.source, opening.time).in_scene(scene);
         next.twin = opening.twin;
         (next.swap, next.opened_at, next.is_linked) = (opening.swap, opening.start, true);
+        let card = next.scene().and_then(|scene| Link::read(&scene.id.link()).ok()).unwrap_or_default();
         // Restart returns to the moment at which a scene asks its question.
-        let question = next.scene().and_then(|scene| Link::read(&scene.id.link()).ok()?.moment.at);
+        let question = card.moment.at;
         next.opened_at = question.filter(|at| *at <= next.world().now()).unwrap_or(next.opened_at);
         if opening.link.origin.is_scenario() && opening.session.is_none() && !next.is_derived() {
             next.is_scenario_file = true;
@@ -124,7 +125,8 @@ impl Simulation {
         next.playback.set_playing(playing);
         next.playback.set_stop(stop_at);
         self.replace(next);
-        self.playback.set_speed(speed);
+        // Any speed but the scene's own was somebody's choice.
+        self.playback.request_speed(speed, opening.link.speed.is_some() && opening.link.speed != card.speed);
         self.playback.resume_slow_motion(self.timeline.world());
         opening.session
     }
@@ -215,7 +217,7 @@ impl Simulation {
     pub(super) fn replace(&mut self, mut next: Simulation) {
         self.end_detour();
         next.run_id = self.run_id + 1;
-        next.playback.set_speed(self.playback.speed());
+        next.playback.inherit_speed(&self.playback);
         next.imports = std::mem::take(&mut self.imports);
         next.imports.interrupt();
         next.imports.import.run_began();

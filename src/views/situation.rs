@@ -1,8 +1,8 @@
 //! Derives the situation from the world. The caption, the panels and the screen reader follow it in the same frame.
 //!
 //! The caption, its labels and the metrics describe the same instant, and update ten times per second. A sentence
-//! leaves as soon as it stops being true, so at speeds up to 600×, the clock slows down until a short-lived
-//! one has been read, at four words a second. While you select text in the caption, the run plays in real time. After 30 simulated
+//! leaves as soon as it stops being true, so unless the visitor has chosen a speed, the clock slows down until a
+//! short-lived one has been read, at four words a second. While you select text in the caption, the run plays in real time. After 30 simulated
 //! minutes, a finished recovery gives way to whatever is still broken.
 //!
 //! The scene, the metrics and the captions all learn which GPUs are stuck from `World::stalls`.
@@ -47,6 +47,7 @@ pub(crate) struct Inputs {
     comparison: Option<(SimTime, bool)>,
     is_twin_behind: Option<bool>,
     is_playing: bool,
+    is_hurried: bool,
     is_lab: bool,
     may_follow: bool,
     price: Option<Price>,
@@ -60,7 +61,8 @@ pub(crate) fn observe(
     mut last: Local<Option<(Inputs, f64)>>,
     mut observed: ResMut<Observed>,
 ) {
-    let (world, playback, baseline) = (simulation.world(), &simulation.playback, baseline.view());
+    let (world, playback) = (simulation.world(), &simulation.playback);
+    let (baseline, effects) = (baseline.view(), baseline.effects());
     let inputs = Inputs {
         progress: (
             world.now(),
@@ -78,6 +80,7 @@ pub(crate) fn observe(
         comparison: baseline.map(|view| (view.since, view.swapped)),
         is_twin_behind: simulation.twin().map(|_| simulation.is_twin_behind()),
         is_playing: playback.is_playing(),
+        is_hurried: playback.outruns_captions(),
         is_lab: page.is_in_lesson(),
         may_follow: !page.is_in_lesson() && !captions.has_looked_away,
         price: world.price(),
@@ -97,8 +100,10 @@ pub(crate) fn observe(
     let context = Context {
         scenario,
         baseline,
+        effects,
         previous,
         speed: playback.speed(),
+        is_hurried: inputs.is_hurried,
         is_lab: inputs.is_lab,
         load: UsualLoad::of(&simulation.source),
     };

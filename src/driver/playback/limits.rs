@@ -1,10 +1,10 @@
-//! The reasons for which the run plays at another speed than the requested one.
+//! The reasons for which the run plays at another speed than the requested one. Only an election applies to a chosen speed.
 
 use std::ops::Range;
 
 use bevy::prelude::*;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_view::captions::{FASTEST_NARRATED, Lifetime};
+use switchyard_view::captions::Lifetime;
 use switchyard_view::slow_motion::SlowMotion;
 
 use crate::driver::Simulation;
@@ -90,7 +90,7 @@ pub(crate) fn apply_speed_requests(
                 simulation.playback.limits.replace(|limit| matches!(limit, SpeedLimit::Selection), limit);
                 continue;
             }
-            _ if simulation.playback.speed > FASTEST_NARRATED => None,
+            _ if simulation.playback.is_chosen => None,
             SpeedRequest::Read { lifetime, secs } => {
                 lifetime.and_then(|lifetime| time_to_read(&simulation, lifetime, secs))
             }

@@ -20,7 +20,9 @@ use crate::platform::clock::Instant;
 /// A frame that took longer (a hidden tab, a stalled machine) counts as this long, except in slow motion.
 const FRAME_MAX_SECS: f64 = 0.1;
 /// The initial speed: one minute per second.
-pub(crate) const FIRST_SPEED: f64 = 60.0;
+const FIRST_SPEED: f64 = 60.0;
+/// Above this speed, a caption about a passing state would be gone before it was read.
+const FASTEST_READABLE: f64 = 60.0;
 /// The wait for a lease to expire takes this long on the wall clock: long enough to read why, and no longer.
 const LEASE_SECS: f64 = 8.0;
 
@@ -42,6 +44,8 @@ pub(crate) struct Playback {
     awaits_play: bool,
     /// The requested speed, in simulated seconds per second.
     speed: f64,
+    /// Whether the visitor chose that speed. If so, only an election slows the run down.
+    is_chosen: bool,
     /// The speed now: the requested one, or that of a limit.
     pace: f64,
     /// The speed achieved in recent frames.
@@ -68,6 +72,7 @@ impl Default for Playback {
             is_playing: true,
             awaits_play: false,
             speed: FIRST_SPEED,
+            is_chosen: false,
             pace: FIRST_SPEED,
             reached: 0.0,
             measured_pace: 0.0,
@@ -180,6 +185,26 @@ impl Playback {
         self.limits.lift(|limit| !matches!(limit, SpeedLimit::Selection));
     }
 
+    /// Sets a speed that holds if `is_chosen`, and that captions may otherwise lower.
+    pub(super) fn request_speed(&mut self, speed: f64, is_chosen: bool) {
+        self.set_speed(speed);
+        self.is_chosen = is_chosen;
+    }
+
+    /// Returns to the speed that the page opens with.
+    pub(crate) fn reset_speed(&mut self) {
+        self.request_speed(FIRST_SPEED, false);
+    }
+
+    pub(super) fn inherit_speed(&mut self, other: &Playback) {
+        self.request_speed(other.speed, other.is_chosen);
+    }
+
+    /// Whether the run plays so fast that captions have to leave out what passes quickly.
+    pub(crate) fn outruns_captions(&self) -> bool {
+        self.is_playing && self.is_chosen && self.pace > FASTEST_READABLE
+    }
+
     /// Fast-forwards to `at`, and pauses there if `paused` is set.
     pub(crate) fn hurry_to(&mut self, at: SimTime, paused: bool) {
         (self.is_playing, self.has_ended, self.seek) = (true, false, Some(Seek::Hurry(at)));
@@ -232,7 +257,7 @@ impl Playback {
         self.limits.replace(|limit| matches!(limit, SpeedLimit::Wait { .. }), wait);
     }
 
-    /// Fast-forwards, or slows down, to the requeue if the last action has killed or cut off nodes.
+    /// Slows down until the requeue if the last action has killed or cut off nodes.
     pub(super) fn pace_the_lease(&mut self, world: &World) {
         let silences_nodes = world.interventions().last().is_some_and(|last| match &last.command {
             Command::Partition(side) => side.iter().any(|host| !matches!(host, Endpoint::Replica(_))),
@@ -241,7 +266,8 @@ impl Playback {
         let (now, lease) = (world.now(), world.timing().lease());
         // The leader waits a little longer than the lease, to allow for clock drift.
         let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50);
-        self.pace_wait(silences_nodes.then(|| (now..until, lease.as_secs_f64() / LEASE_SECS)));
+        let speed = self.speed.min(lease.as_secs_f64() / LEASE_SECS);
+        self.pace_wait(silences_nodes.then_some((now..until, speed)));
     }
 
     /// After an undo, nothing is left to wait for or to slow down.
@@ -265,7 +291,8 @@ impl Playback {
             self.pace = pace;
             until
         } else {
-            self.pace = self.limits.apply(self.speed, now, wall_secs);
+            let limited = self.limits.apply(self.speed, now, wall_secs);
+            self.pace = if self.is_chosen { self.speed } else { limited };
             let micros = wall_secs.min(FRAME_MAX_SECS) * self.pace * 1e6 + self.carry;
             self.carry = micros.fract();
             hurry.unwrap_or(now + SimDuration::from_micros(micros as u64))

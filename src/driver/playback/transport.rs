@@ -30,11 +30,11 @@ pub(crate) fn control_playback(world: &mut World, command: PlaybackCommand) {
         PlaybackCommand::Play => playback.is_playing = true,
         PlaybackCommand::Pause => playback.is_playing = false,
         PlaybackCommand::SetSpeed(speed) => match pace::checked(speed) {
-            Ok(speed) => playback.set_speed(speed),
+            Ok(speed) => playback.request_speed(speed, true),
             Err(error) => notice = Some(error.to_string()),
         },
-        PlaybackCommand::Faster => playback.set_speed(pace::faster(playback.speed)),
-        PlaybackCommand::Slower => playback.set_speed(pace::slower(playback.speed)),
+        PlaybackCommand::Faster => playback.request_speed(pace::faster(playback.speed), true),
+        PlaybackCommand::Slower => playback.request_speed(pace::slower(playback.speed), true),
         PlaybackCommand::BoundHistory { mb } => timeline.set_bound(mb.clamp(BOUNDS[0], BOUNDS[1])),
         PlaybackCommand::GoToBusiest => simulation.go_to_busiest(),
         PlaybackCommand::RunTo(condition) => {

@@ -12,7 +12,7 @@ use switchyard_lessons::lab::Lab;
 use switchyard_link::Display;
 
 use super::{DroppedLab, LabMessage, Labs, fetch};
-use crate::driver::{FIRST_SPEED, Simulation, StartRun};
+use crate::driver::{Simulation, StartRun};
 use crate::platform::browser::{Browser, Command, Saved};
 use crate::state::link::Opener;
 use crate::state::page::Page;
@@ -103,8 +103,8 @@ pub(super) fn take_input(
                 (labs.current, labs.investigation) = (None, None);
                 look.write(LookAt::Home);
                 simulation.scene_builder.color_by(Display::COLORS);
-                simulation.playback.set_speed(FIRST_SPEED);
-                runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
+                simulation.playback.reset_speed();
+                runs.write(StartRun { source: RunSource::opening(), at: FIRST_MOMENT, paused: false });
             }
             (LabMessage::Intent(LabIntent::ShareRound), Some(current))
                 if let Some((base, _)) = &labs.last =>

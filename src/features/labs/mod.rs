@@ -21,7 +21,7 @@ use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
 
 use crate::app::{AppSystems, Lessons, Simulating};
-use crate::driver::{FIRST_SPEED, Simulation, StartRun};
+use crate::driver::{Simulation, StartRun};
 use crate::features::script::Scripting;
 use crate::platform::browser::{Browser, Command, Download, LoadError};
 use crate::state::extras::StateExtras;
@@ -149,7 +149,7 @@ impl Labs {
         if self.current.take_if(|current| current.run.is_some_and(is_other)).is_some()
             || self.investigation.take_if(|(_, run)| is_other(*run)).is_some()
         {
-            simulation.playback.set_speed(FIRST_SPEED);
+            simulation.playback.reset_speed();
         }
     }
 

@@ -6,9 +6,10 @@ use crate::intent_error::IntentError;
 pub const SLOWEST: f64 = 0.001;
 /// The fastest speed: ten hours per second, if the computer can keep up.
 pub const FASTEST: f64 = 36_000.0;
-/// Preset speeds for the keyboard shortcuts and the slider's stops.
-pub const STEPS: [f64; 15] =
-    [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1.0, 3.0, 10.0, 30.0, 60.0, 300.0, 1_200.0, 3_600.0, 36_000.0];
+/// The speeds in the page's menu.
+pub const PRESETS: [f64; 5] = [1.0, 10.0, 60.0, 600.0, 3_600.0];
+/// The keyboard goes on below them, to where single messages can be watched.
+const SLOW_STEPS: [f64; 3] = [SLOWEST, 0.01, 0.1];
 
 /// The current playback state.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -17,6 +18,8 @@ pub struct Pace {
     pub playing: bool,
     /// The requested speed, in simulated seconds per second.
     pub speed: f64,
+    /// The speed that the page aims at now, which is lower during an election or while a caption is read.
+    pub allowed: f64,
     /// The speed actually achieved.
     pub reached: f64,
 }
@@ -26,14 +29,18 @@ pub const fn clamp(speed: f64) -> f64 {
     speed.clamp(SLOWEST, FASTEST)
 }
 
+fn steps() -> impl DoubleEndedIterator<Item = f64> {
+    SLOW_STEPS.into_iter().chain(PRESETS).chain([FASTEST])
+}
+
 /// The next step above `speed`.
 pub fn faster(speed: f64) -> f64 {
-    STEPS.into_iter().find(|step| *step > speed * 1.001).unwrap_or(FASTEST)
+    steps().find(|step| *step > speed * 1.001).unwrap_or(FASTEST)
 }
 
 /// The next step below `speed`.
 pub fn slower(speed: f64) -> f64 {
-    STEPS.into_iter().rev().find(|step| *step < speed * 0.999).unwrap_or(SLOWEST)
+    steps().rfind(|step| *step < speed * 0.999).unwrap_or(SLOWEST)
 }
 
 /// Formats a speed: `0.001×`, `1×`, `3,600×`.
@@ -66,12 +73,12 @@ mod tests {
     #[test]
     fn speed_steps_cover_the_range_and_stop_at_its_ends() {
         let mut speed = SLOWEST;
-        for step in STEPS.into_iter().skip(1) {
+        for step in steps().skip(1) {
             speed = faster(speed);
             assert!((speed - step).abs() < 1e-9);
         }
         assert!((faster(speed) - FASTEST).abs() < 1e-9);
-        assert!((slower(45.0) - 30.0).abs() < 1e-9 && (slower(SLOWEST) - SLOWEST).abs() < 1e-9);
+        assert!((slower(45.0) - 10.0).abs() < 1e-9 && (slower(SLOWEST) - SLOWEST).abs() < 1e-9);
     }
 
     #[test]

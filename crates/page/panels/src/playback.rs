@@ -4,14 +4,12 @@ use egui::Context;
 use switchyard_actions::pace;
 use switchyard_actions::timeline::StopCondition;
 use switchyard_controls::intent::Intent;
-use switchyard_view::scenes::Choice;
+use switchyard_view::action_bar::Slowdown;
 
 use crate::control::{Control, Look};
-use crate::html::{self, ControlId, Element, Menu, MenuId, group, menu_choice, menu_item, text, unseen};
+use crate::html::{Element, Menu, MenuId, group, menu_choice, menu_item, text, unseen};
 use crate::icons::Icon;
-use crate::outbox::Outbox;
 use crate::page::{LayoutKind, PageView};
-use crate::scene_layout::slider;
 
 const STEP: Intent = Intent::RunTo(StopCondition::Event);
 
@@ -21,12 +19,12 @@ struct Playback<'a> {
     kind: LayoutKind,
 }
 
-pub(crate) fn playback(ctx: &Context, view: &PageView, kind: LayoutKind, out: &mut Outbox) -> Element {
+pub(crate) fn playback(ctx: &Context, view: &PageView, kind: LayoutKind) -> Element {
     let (is_desktop, is_phone) = (kind == LayoutKind::Desktop, kind == LayoutKind::Phone);
     // An incident's status replaces Step, the speed and the clock.
     let status =
         view.lab.as_ref().filter(|_| is_desktop).and_then(|lab| crate::incident::status(lab, &view.bar));
-    let (playback, is_complete) = (Playback { ctx, view, kind }, is_desktop && status.is_none());
+    let (playback, has_status) = (Playback { ctx, view, kind }, status.is_some());
     let (name, icon) = if view.bar.pace.playing { ("Pause", Icon::Pause) } else { ("Play", Icon::Play) };
     let play = Control::icon_only(name, icon, if is_phone { Look::Plain } else { Look::Raised });
     let button =
@@ -36,58 +34,62 @@ pub(crate) fn playback(ctx: &Context, view: &PageView, kind: LayoutKind, out: &m
     } else {
         "Restart with the same jobs, without your changes"
     };
+    let step = || button("Step", Icon::Step, STEP, "Step to the next event").repeats();
+    let clock = (!view.is_plain_embed())
+        .then(|| status.map_or_else(|| playback.clock(), |status| text("p.status.muted", status)));
     group("div.playback", [play.button(&Intent::PlayPause, name)])
-        .with(is_complete.then(|| button("Step", Icon::Step, STEP, "Step to the next event")))
+        .with((is_desktop && !has_status).then(step))
         .with((!is_phone).then(|| button("Restart", Icon::Again, Intent::SameStartAgain, restart)))
-        .with(is_complete.then(|| playback.speed_button(out)))
-        .with([status.map_or_else(|| playback.clock(out), |status| text("p.status.muted", status))])
+        .with((playback.has_speed_button() && !has_status).then(|| playback.speed_button()))
+        .with(clock)
 }
 
 impl Playback<'_> {
-    fn speed_button(&self, out: &mut Outbox) -> Element {
+    /// Otherwise, the speed is in the clock's menu.
+    fn has_speed_button(&self) -> bool {
+        let is_crowded = self.view.lab.is_some() || self.view.scene.name.is_some();
+        match self.kind {
+            LayoutKind::Desktop => true,
+            LayoutKind::Tablet | LayoutKind::Phone => !is_crowded,
+            LayoutKind::Compact => !is_crowded && !self.view.is_plain_embed(),
+        }
+    }
+
+    fn speed_button(&self) -> Element {
         let PageView { bar, timeline, .. } = self.view;
         let speed = pace::words(bar.pace.speed);
-        let about = match &bar.actual_speed {
-            Some(actual) => format!("Simulated seconds per second. Actual speed on this computer: {actual}"),
-            None if timeline.counts_steps => "How fast the steps play".to_owned(),
-            None => "Simulated seconds per second".to_owned(),
+        let about = match bar.slowdown {
+            Some(Slowdown::Deliberate) => "Slowed so that you can follow what happens",
+            Some(Slowdown::Computer) => "This computer can't keep up with that speed",
+            None if timeline.counts_steps => "How fast the steps play",
+            None => "Simulated seconds per second ([ and ])",
         };
-        let button = Control::new(&format!("Speed: {speed}"), Look::Quiet).label(&speed).with_menu().html();
+        let mut button =
+            Control::new(&format!("Speed: {speed}"), Look::Quiet).label(&speed).with_menu().html();
+        button.children.splice(1..1, bar.slowdown.map(|_| text("small", "slowed")));
         Menu::new(MenuId::Speed, "Playback speed")
-            .opened_by(self.ctx, button.set("title", about), || self.speed_items(out))
+            .opened_by(self.ctx, button.set("title", about), || self.speed_items())
     }
 
-    /// The slider, and the actual speed if the computer can't keep up.
-    fn speed_items(&self, out: &mut Outbox) -> Vec<Element> {
-        let bar = &self.view.bar;
-        let options = pace::STEPS.map(|speed| (pace::words(speed), Intent::SetSpeed(speed)));
-        let current =
-            pace::STEPS.partition_point(|step| *step < bar.pace.speed * 0.999).min(options.len() - 1);
-        let about = "Simulated seconds per second ([ and ])";
-        let mut choice = Choice {
-            name: "Speed",
-            about,
-            options: options.into(),
-            current,
-            predicted: None,
-            is_main: false,
-        };
-        // A link or a scene may have set a speed between the steps.
-        let speed = pace::words(bar.pace.speed);
-        if choice.value() != speed {
-            choice.options.insert(current, (speed, Intent::SetSpeed(bar.pace.speed)));
+    fn speed_items(&self) -> Vec<Element> {
+        const NOTES: [&str; pace::PRESETS.len()] =
+            ["real time", "", "a minute per second", "", "an hour per second"];
+        let current = self.view.bar.pace.speed;
+        let mut speeds = Vec::from_iter(pace::PRESETS.into_iter().zip(NOTES));
+        // A link, a scene or the keyboard may have set another one.
+        if let Err(index) = speeds.binary_search_by(|(speed, _)| speed.total_cmp(&current)) {
+            speeds.insert(index, (current, ""));
         }
-        // Unlike an action, a speed takes effect during the drag.
-        let dragged_to = html::edited(self.ctx, ControlId::Speed).and_then(|stop| stop.parse().ok());
-        out.extend(dragged_to.and_then(|stop| choice.pick(stop)));
-        // The line is there even when it is empty, so that the slider stays under the pointer.
-        let actual = bar.actual_speed.as_ref().map_or(String::new(), |actual| format!("Actual: {actual}"));
-        let input =
-            html::slider(ControlId::Speed, choice.name, current, choice.options.len(), choice.value());
-        vec![group("div.speed", [slider(&choice, current, input), text("p.small", actual)])]
+        let item = |(speed, note): (f64, &str)| {
+            let note = (!note.is_empty() && !self.view.timeline.counts_steps)
+                .then(|| text("span.muted", format!(" {note}")));
+            let label = group("span", [text("span", pace::words(speed))]).with(note);
+            menu_choice("", speed.total_cmp(&current).is_eq(), &[Intent::SetSpeed(speed)]).with([label])
+        };
+        speeds.into_iter().map(item).collect()
     }
 
-    fn clock(&self, out: &mut Outbox) -> Element {
+    fn clock(&self) -> Element {
         let PageView { bar, timeline, .. } = self.view;
         let label = bar.day.iter().fold(bar.clock.clone(), |clock, day| format!("{clock}\n{day}"));
         let face = Control::new(&label, Look::Quiet).with_menu().html();
@@ -102,7 +104,7 @@ impl Playback<'_> {
             "Simulated time since the start of the run, in hours, minutes and seconds".to_owned()
         };
         let button = text("button", "").set("aria-label", "Clock").set("title", about);
-        let button = Menu::new(MenuId::Clock, "Clock").opened_by(self.ctx, button, || self.clock_items(out));
+        let button = Menu::new(MenuId::Clock, "Clock").opened_by(self.ctx, button, || self.clock_items());
         group("div.clock", [time, button]).set("data-rewound", self.is_rewound()).set("data-key", "clock")
     }
 
@@ -110,12 +112,16 @@ impl Playback<'_> {
         !self.view.timeline.live && !self.view.scene.is_precomputed
     }
 
-    fn clock_items(&self, out: &mut Outbox) -> Vec<Element> {
+    fn clock_items(&self) -> Vec<Element> {
         let timeline = &self.view.timeline;
         let mut items = Vec::new();
         items.extend(self.is_rewound().then(|| menu_item("Return to the present", &Intent::GoLive)));
+        if !self.has_speed_button() {
+            items.push(text("h2.small", "Speed"));
+            items.extend(self.speed_items());
+            items.push(text("hr", ""));
+        }
         if self.kind != LayoutKind::Desktop {
-            items.extend(self.speed_items(out));
             items.push(menu_item("Step", &STEP));
         }
         if self.kind == LayoutKind::Phone {

@@ -79,7 +79,7 @@ fn measure(world: World) {
     time("the last job in line", || {
         drop(black_box(first.and_then(|job| InspectorView::of(&world, &accounts, Thing::Job(job)))));
     });
-    let pace = switchyard_actions::pace::Pace { playing: true, speed: 60.0, reached: 60.0 };
+    let pace = switchyard_actions::pace::Pace { playing: true, speed: 60.0, allowed: 60.0, reached: 60.0 };
     time("action bar", || drop(black_box(ActionBarView::of(&world, pace))));
     let scenario = switchyard_sim::Scenario::yard(1);
     let situation = || Situation::of(&world, Context::of(&scenario, None));

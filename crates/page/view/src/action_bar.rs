@@ -1,6 +1,6 @@
 //! The bar along the bottom: playback, and which cluster is running.
 
-use switchyard_actions::pace::{self, Pace};
+use switchyard_actions::pace::Pace;
 use switchyard_actions::policy::PolicyView;
 use switchyard_actions::words::{clock, clock_millis, counted, day};
 use switchyard_sim::World;
@@ -10,6 +10,13 @@ use crate::daemons::DaemonSettings;
 /// From this share of the requested speed on, the actual speed isn't worth mentioning.
 const KEEPS_UP: f64 = 0.85;
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Slowdown {
+    /// For an election, or to leave time for a caption.
+    Deliberate,
+    Computer,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActionBarView {
     pub pace: Pace,
@@ -17,8 +24,8 @@ pub struct ActionBarView {
     pub clock: String,
     /// The day's label. It is set only from the second day on, or when the run has a calendar.
     pub day: Option<String>,
-    /// The actual speed, if this computer can't keep up with the requested one.
-    pub actual_speed: Option<String>,
+    /// Why the run is slower than the requested speed, if it is.
+    pub slowdown: Option<Slowdown>,
     pub policy: PolicyView,
     pub daemons: DaemonSettings,
     /// The cluster's label, such as `32 nodes, Slurm`.
@@ -36,7 +43,7 @@ impl ActionBarView {
             can_check: false,
             clock: String::new(),
             day: None,
-            actual_speed: None,
+            slowdown: None,
             policy: PolicyView::of(world),
             daemons: DaemonSettings::of(world),
             cluster: format!("{}, {scheduler}", counted(nodes, "node")),
@@ -49,9 +56,12 @@ impl ActionBarView {
     pub fn follow(&mut self, world: &World, pace: Pace) {
         let now = world.now();
         self.pace = pace;
-        self.clock = if pace.speed < 1.0 { clock_millis(now) } else { clock(now) };
+        self.clock = if pace.allowed < 1.0 { clock_millis(now) } else { clock(now) };
         self.day = (day(now) > 1).then(|| format!("day {}", day(now)));
-        let lags = pace.playing && pace.reached > 0.0 && pace.reached < pace.speed * KEEPS_UP;
-        self.actual_speed = lags.then(|| pace::words(pace.reached));
+        let lags = pace.playing && pace.reached > 0.0 && pace.reached < pace.allowed * KEEPS_UP;
+        self.slowdown = match pace.allowed < pace.speed {
+            true => Some(Slowdown::Deliberate),
+            false => lags.then_some(Slowdown::Computer),
+        };
     }
 }

@@ -8,7 +8,7 @@ pub(crate) enum ControlId<'a> {
     OpenMenu,
     ColorOptions,
     ThemeOptions,
-    Speed,
+    About,
     /// By its index among the scene's controls.
     SceneSlider(usize),
     SceneSliderRelease(usize),
@@ -90,10 +90,10 @@ pub(crate) enum MenuId<'a> {
     /// By its index among the scene's controls.
     SceneControl(usize),
     ClusterSize,
+    Demonstrations,
     Policy,
     Changes,
     MoreChanges,
-    Comparison,
     ChartParts,
     Side(usize),
     OtherWays,

@@ -27,11 +27,11 @@ pub(super) fn scene_slider(ctx: &Context, index: usize, choice: &Choice, out: &m
 }
 
 /// Puts the name and the value of the `shown` option around an `input`.
-pub(crate) fn slider(choice: &Choice, shown: usize, input: Element) -> Element {
+fn slider(choice: &Choice, shown: usize, input: Element) -> Element {
     let longest = choice.options.iter().map(|(label, _)| label.chars().count()).max().unwrap_or(0);
     let share = |index: usize| index as f32 / (choice.options.len() - 1).max(1) as f32;
     let predicted = choice.predicted.map(|index| text("span.predicted", "").set("--share", share(index)));
-    let input = input.set("aria-description", choice.about).set("data-autofocus", "");
+    let input = input.set("aria-description", choice.about);
     // A tooltip on the track would cover the chart that it changes.
     let name = text("span", choice.name).set("title", choice.about).set("aria-hidden", true);
     let track = group("div.rail", [input]).with(predicted);
