@@ -9,20 +9,23 @@ use switchyard_view::captions::Topic;
 use switchyard_view::scene_state::{Health, SceneState};
 
 use super::Visit;
-use super::claims::count;
 use super::oracle::Oracle;
+use super::reading::count;
 
 /// The picture shows a fault at once, but the terminal only knows what the leader has learned from heartbeats.
 const DETECTION: SimDuration = SimDuration::from_secs(90);
 
 pub(super) fn comparisons(oracle: &Oracle<'_>) -> Result<(), String> {
     let Some(in_charts) = oracle.page.metrics.pending.baseline.as_deref().map(count) else { return Ok(()) };
-    let name = &oracle.page.metrics.other;
-    let title = oracle.caption.title.to_lowercase();
-    if *name != oracle.page.baseline.as_ref().unwrap().label
-        || oracle.caption.topic == Topic::Compared && !title.contains(&name.to_lowercase())
+    let (in_charts_name, view) = (&oracle.page.metrics.other, oracle.page.baseline.as_ref().unwrap());
+    // After a single action, the run without it is also the run without all of them.
+    let is_only_action =
+        oracle.page.metrics.references.len() == 1 && in_charts_name == "without your changes";
+    let is_named = oracle.caption.title.to_lowercase().contains(&view.label.to_lowercase());
+    if *in_charts_name != view.label && !is_only_action
+        || oracle.caption.topic == Topic::Compared && !is_named
     {
-        return Err(format!("only the charts compare with the run {name}"));
+        return Err(format!("only the charts compare with the run {in_charts_name}"));
     }
     let in_details =
         oracle.page.baseline.as_ref().unwrap().courses()[1].curve.last().unwrap().pending as usize;
@@ -67,7 +70,7 @@ fn after_two_actions_the_whole_page_compares_with_one_run() {
         visit.go_to(secs);
         visit.wait(8);
     }
-    assert_eq!(visit.metrics().other, "without backfill");
+    assert_eq!(visit.metrics().other, "without your changes");
 }
 
 #[test]

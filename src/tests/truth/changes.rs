@@ -7,7 +7,8 @@ use switchyard_model::RackId;
 use switchyard_sim::Command;
 
 use super::Visit;
-use super::claims::{Claim, is_at, is_lease, job};
+use super::claims::{Claim, is_lease, job};
+use super::reading::is_at;
 
 pub(super) const CLAIMS: &[Claim] = &[
     ("a new leader starts the * wait again", is_lease),
@@ -26,10 +27,11 @@ fn each_change_is_compared_listed_and_taken_back() {
     let mut visit = Visit::open("v=1&scene=cluster");
     visit.press(Intent::Pause);
     for (intent, name) in [
-        (Intent::KillNode, "with n13 up"),
-        (Intent::ToggleBackfill, "with backfill"),
-        (Intent::CompareWithout(Reference::AllChanges), "without your changes"),
-        (Intent::Do(Command::SetArrivalRate(192)), "at 104% load"),
+        (Intent::KillNode, "without your changes"),
+        (Intent::ToggleBackfill, "without your changes"),
+        (Intent::CompareWithout(Reference::LastChange), "with backfill"),
+        (Intent::Do(Command::SetArrivalRate(192)), "without your changes"),
+        (Intent::CompareWithout(Reference::LastChange), "at 104% load"),
         (Intent::Kill(Thing::Rack(RackId(0))), "without your changes"),
         (Intent::KillLeader, "without your changes"),
     ] {
@@ -38,16 +40,25 @@ fn each_change_is_compared_listed_and_taken_back() {
         let last = visit.app.simulation().world().interventions().last().unwrap().at;
         assert_eq!(visit.app.state()["baseline"]["since_micros"], last.as_micros());
     }
-    let mut rows = visit.metrics().changes.rows;
-    let labels: Vec<_> = rows.iter().map(|row| &row.label).collect();
+    let rows = visit.metrics().changes.rows;
+    let listed = rows.iter().map(|row| format!("{}: {}", row.label, row.cost.as_ref().unwrap().text));
     assert_eq!(
-        labels,
-        ["Replica D killed", "Rack R1 killed", "Load at 200%", "Backfill off", "Node n13 killed"]
+        Vec::from_iter(listed),
+        [
+            "Leader D killed: Scheduling paused 1.9 s, no job lost",
+            "Rack R1 killed: 6.2 GPU-hours lost so far",
+            "Load at 200%: No extra wait so far",
+            "Backfill off: No extra wait so far",
+            "Node n13 killed: 5.8 GPU-hours lost so far"
+        ]
     );
-    while let Some(row) = rows.pop() {
+    for row in rows.into_iter().rev() {
         take(&mut visit, row.remedy.unwrap().1);
-        assert_eq!(visit.metrics().changes.rows, rows);
+        assert!(visit.metrics().changes.rows.iter().all(|left| left.label != row.label || left.is_repaired));
     }
+    // Lost work stays listed after its repair.
+    let left = Vec::from_iter(visit.metrics().changes.rows.into_iter().map(|row| row.label));
+    assert_eq!(left, ["Rack R1 killed", "Node n13 killed"]);
 }
 
 #[test]

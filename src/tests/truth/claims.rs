@@ -10,6 +10,7 @@ use switchyard_view::backfill_gap::BarKind;
 use switchyard_view::captions::{Anchor, Topic};
 
 use super::oracle::Oracle;
+use super::reading::{captures, clauses, count, is_about, is_at, number, secs};
 use super::your_job;
 
 /// A clause in lowercase, and whether it is true, given the words in place of each `*`. Both "is" and "are" are written "be".
@@ -72,12 +73,16 @@ const CONTROL_PLANE: &[Claim] = &[
         let Anchor::Entry(id, index) = o.caption.focus.notes[0].anchor else { return false };
         o.world.replicas()[id.index()].last_overwrite().is_some_and(|old| old.index == index)
     }),
-    ("this version of entry * reached only *", |o, w| {
-        terms(o, w[0]).chunk_by(PartialEq::eq).any(|same| same.len() == count(w[1]))
-    }),
-    ("it doesn't count", |o, _| {
+    ("“*” needs 3 replicas", |o, _| {
         let mut cores = o.world.replicas().iter().filter_map(|replica| replica.raft());
         cores.any(|core| core.status().commit < core.log().last_index())
+    }),
+    ("reached *", |o, w| {
+        let index = o.caption.focus.notes.iter().find_map(|note| match note.anchor {
+            Anchor::Entry(_, index) => Some(index),
+            _ => None,
+        });
+        terms(o, index.unwrap()).chunk_by(PartialEq::eq).any(|same| same.len() == count(w[0]))
     }),
 ];
 
@@ -92,7 +97,8 @@ const NODES: &[Claim] = &[
     ("* failed at *", |o, w| is_at(w[1], o.world.node_failure(node(o, w[0])).unwrap().since)),
     ("* jobs keep running", |o, _| {
         let is_affected = |job: &&JobRecord| job.placement.nodes().any(|node| o.cut_off().contains(&node));
-        !o.cut_off().is_disjoint(&training_nodes(o)) && !o.stuck().iter().any(is_affected)
+        let is_none_fenced = o.nodes(|_, agent| agent.is_up() && agent.is_fenced()).is_disjoint(&o.cut_off());
+        is_none_fenced && !o.cut_off().is_disjoint(&training_nodes(o)) && !o.stuck().iter().any(is_affected)
     }),
     ("* stayed cut off and stopped * jobs", |o, w| {
         names(o, w[0], &o.cut_off()) && o.cut_off().is_disjoint(&training_nodes(o))
@@ -159,7 +165,7 @@ const VICTIMS: &[Claim] = &[
         job.state == JobState::Running && !o.world.stalls().any(|stall| stall.job == job.spec.id)
     }),
     ("* aborted", |o, w| are_victims(o, w[0], |_| true)),
-    ("that doesn't bring back the * gpu-hours* that * lost", |o, w| is_about(w[0], total_loss(o))),
+    ("that doesn't bring back the work that was lost", |o, _| total_loss(o) > 0.0),
     ("job * requeued at *", |o, w| {
         is_at(w[1], o.attempt(job(o, w[0]).spec.id, job(o, w[0]).attempt).unwrap().until.unwrap())
     }),
@@ -294,9 +300,11 @@ fn numbers(oracle: &Oracle<'_>) -> Result<(), String> {
     same("pending", &metrics.pending.value, pending(world) as f64, 0.0)?;
     // An almost empty or almost full cluster is rounded away from 0% and 100%.
     same("utilization", &metrics.utilization.value, percent(world), 0.999)?;
-    if let Some((jobs, gpus)) = metrics.pending.baseline.as_ref().zip(metrics.utilization.baseline.as_ref()) {
-        same("other pending", jobs, pending(oracle.baseline.unwrap()) as f64, 0.0)?;
-        same("other utilization", gpus, percent(oracle.baseline.unwrap()), 0.999)?;
+    if let Some(other) = oracle.baseline.filter(|_| !metrics.other.is_empty()) {
+        let [jobs, gpus] =
+            [&metrics.pending, &metrics.utilization].map(|it| it.baseline.as_ref().unwrap_or(&it.value));
+        same("other pending", jobs, pending(other) as f64, 0.0)?;
+        same("other utilization", gpus, percent(other), 0.999)?;
     }
     if let Some([working, _]) = &metrics.utilization.split {
         same("working", working, oracle.working_gpus().into(), 0.0)?;
@@ -325,53 +333,6 @@ fn numbers(oracle: &Oracle<'_>) -> Result<(), String> {
     }
 }
 
-fn clauses(text: &str) -> Vec<String> {
-    let mut text = text.to_lowercase().replace('\n', " ").replace(" is ", " be ").replace(" are ", " be ");
-    for separator in [". ", ", and ", ", so ", ", but "] {
-        text = text.replace(separator, "|");
-    }
-    text.trim_end_matches('.').split_terminator('|').map(str::to_owned).collect()
-}
-
-/// The parts of `text` in place of each `*`, if it fits the pattern.
-pub(super) fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
-    let Some((literal, pattern)) = pattern.split_once('*') else { return (pattern == text).then(Vec::new) };
-    let text = text.strip_prefix(literal)?;
-    let mut splits = (0..=text.len()).filter_map(|end| text.split_at_checked(end));
-    splits.find_map(|(words, rest)| Some([vec![words], captures(pattern, rest)?].concat()))
-}
-
-/// The first number in `text`, or zero.
-pub(super) fn number(text: &str) -> f64 {
-    let text = text.replace(',', "").replace("both", "2");
-    text.split(|letter: char| !letter.is_numeric() && letter != '.')
-        .find_map(|word| word.parse().ok())
-        .unwrap_or(0.0)
-}
-
-pub(super) fn count(text: &str) -> usize {
-    number(text) as usize
-}
-
-/// Reads a duration such as `1 h 30 min`.
-pub(super) fn secs(text: &str) -> f64 {
-    let words: Vec<_> = text.split(' ').collect();
-    let units = [("s", 1.0), ("min", 60.0), ("h", 3_600.0), ("d", 86_400.0)];
-    words
-        .chunks(2)
-        .map(|pair| number(pair[0]) * units.iter().find(|unit| pair[1].starts_with(unit.0)).unwrap().1)
-        .sum()
-}
-
-pub(super) fn is_at(text: &str, at: SimTime) -> bool {
-    let minutes = at.as_micros() / 60_000_000;
-    text.contains(&format!("{:02}:{:02}", minutes / 60 % 24, minutes % 60))
-}
-
-pub(super) fn is_about(text: &str, hours: f64) -> bool {
-    (number(text) - hours).abs() <= if hours < 99.9 { 0.051 } else { 0.51 }
-}
-
 pub(super) fn is_lease(oracle: &Oracle<'_>, words: &[&str]) -> bool {
     secs(words[0]) as u64 * 1_000_000 == oracle.world.timing().lease_micros
 }
@@ -393,9 +354,9 @@ fn votes(oracle: &Oracle<'_>) -> Vec<usize> {
 }
 
 /// The term that each running replica has at an index, sorted.
-fn terms(oracle: &Oracle<'_>, index: &str) -> Vec<Option<u64>> {
+fn terms(oracle: &Oracle<'_>, index: u64) -> Vec<Option<u64>> {
     let cores = oracle.world.replicas().iter().filter_map(|replica| replica.raft());
-    let mut terms: Vec<_> = cores.map(|core| core.log().term_at(count(index) as u64)).collect();
+    let mut terms: Vec<_> = cores.map(|core| core.log().term_at(index)).collect();
     terms.sort_unstable();
     terms
 }

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use switchyard_model::{JobId, NodeId, SimTime};
 use switchyard_sim::{Command, Event, JobRecord, JobState, StretchKind};
 
-use super::claims::{Claim, count, is_at, number, secs};
+use super::claims::Claim;
 use super::oracle::Oracle;
+use super::reading::{count, is_at, number, secs};
 
 const RUN: JobId = JobId(1);
 

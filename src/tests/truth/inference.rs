@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use switchyard_model::{NodeId, SimTime};
 use switchyard_sim::JobState;
 
-use super::claims::{Claim, is_at, noted, number, replicas_ready, secs};
+use super::claims::{Claim, noted, replicas_ready};
 use super::oracle::Oracle;
+use super::reading::{is_at, number, secs};
 
 pub(super) const CLAIMS: &[Claim] = &[
     ("inference and training share this cluster", |o, _| o.world.services().is_some()),

@@ -14,8 +14,11 @@ mod operations;
 mod oracle;
 mod pace;
 mod quotas;
+mod reading;
 mod sides;
 mod sliders;
+mod speed;
+mod triples;
 mod your_job;
 
 use std::time::Duration;
@@ -26,12 +29,12 @@ use rand::seq::IndexedRandom;
 use switchyard_actions::baseline::Reference;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::shapes::CurrentScene;
-use switchyard_controls::intent::{Intent, JobIntent};
+use switchyard_controls::intent::{Cut, Intent, JobIntent};
 use switchyard_controls::scenes::Scene;
 use switchyard_fabric::Part;
 use switchyard_model::{NodeId, RackId, ReplicaId, stream};
-use switchyard_sim::Command;
 use switchyard_sim::faults::{Fault, FaultKind};
+use switchyard_sim::{Command, World};
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::scenes::{SceneControl, SceneView};
 
@@ -152,6 +155,12 @@ impl Visit {
         titles.chunk_by(String::eq).map(|same| (same[0].clone(), same.len())).collect()
     }
 
+    fn oracle<'a>(&'a self, baseline: Option<&'a World>) -> Oracle<'a> {
+        let resources = self.app.app.world();
+        let page = resources.resource::<CurrentPage>().page.as_ref().unwrap();
+        Oracle { world: self.app.simulation().world(), baseline, page, caption: self.captions().shown() }
+    }
+
     fn check(&mut self) {
         self.check_sides();
         // The terminal is slow, so it is asked once per step, and again as time passes.
@@ -169,22 +178,20 @@ impl Visit {
         let earlier = actions.iter().take_while(|action| action.at < actions.last().unwrap().at).count();
         // Comparisons come from a worker, so they are as of its last reply.
         let compared = resources.resource::<Baseline>().view();
-        let oracle = Oracle {
-            world: simulation.world(),
-            // The name on the screen decides which run the numbers have to match.
-            baseline: compared.map(|view| {
-                let kept = if view.label == "without your changes" { 0 } else { earlier };
-                self.replays[kept.min(1)].at(simulation.timeline(), &actions[..kept], view.difference.at)
-            }),
-            page: resources.resource::<CurrentPage>().page.as_ref().unwrap(),
-            caption: resources.resource::<Captions>().shown(),
-        };
-        let verdict = claims::check(&oracle).and_then(|()| agreement::comparisons(&oracle)).and_then(|()| {
-            match asks_terminal {
+        // The name on the screen decides which run the numbers have to match.
+        let baseline = compared.map(|view| {
+            let kept = if view.label == "without your changes" { 0 } else { earlier };
+            self.replays[kept.min(1)].advance(simulation.timeline(), &actions[..kept], view.difference.at);
+            kept.min(1)
+        });
+        let oracle = self.oracle(baseline.map(|index| &self.replays[index].0));
+        let verdict = claims::check(&oracle)
+            .and_then(|()| triples::check_headline(&oracle))
+            .and_then(|()| agreement::comparisons(&oracle))
+            .and_then(|()| match asks_terminal {
                 true => agreement::nodes(&oracle, &resources.resource::<CurrentScene>().0),
                 false => Ok(()),
-            }
-        });
+            });
         if let Err(problem) = verdict {
             let (text, now) = (oracle.caption.text(), oracle.world.now().as_secs_f64());
             panic!("{problem}\nat {now} s, under {text:?}\nafter {}", self.log.join("\n      "));
@@ -213,7 +220,8 @@ fn play(seed: u64) {
         match random.random_range(0..28) {
             0..=2 => visit.press(Intent::KillNode),
             3 | 4 => visit.press(Intent::KillLeader),
-            5 | 6 => visit.press(Intent::PartitionDuringWrite),
+            5 | 6 => visit
+                .press(Intent::CutOff(*[Cut::Leader, Cut::Rack, Cut::AllNodes].choose(&mut extras).unwrap())),
             7 | 8 => {
                 visit.press(
                     switchyard_controls::switch::SwitchView::of(visit.app.simulation().world()).intent,

@@ -11,8 +11,9 @@ use switchyard_view::captions::Anchor;
 use switchyard_view::scenes::{Lead, SceneControl, SceneView};
 
 use super::Visit;
-use super::claims::{Claim, count, is_at};
+use super::claims::Claim;
 use super::oracle::Oracle;
+use super::reading::{count, is_at};
 
 const COMPLETED: JobState = JobState::Finished(Outcome::Completed);
 

@@ -13,8 +13,9 @@ use switchyard_terminal::answer;
 use switchyard_view::scene_state::Health;
 
 use super::Visit;
-use super::claims::{Claim, count, is_about};
+use super::claims::Claim;
 use super::oracle::Oracle;
+use super::reading::{count, is_about};
 use crate::navigation::link::switchyard_link;
 
 pub(super) const CLAIMS: &[Claim] = &[

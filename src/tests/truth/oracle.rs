@@ -11,14 +11,14 @@ use switchyard_sim::{
 use switchyard_view::captions::Caption;
 
 /// The run with only its first few actions.
-pub(super) struct Replay(World);
+pub(super) struct Replay(pub(super) World);
 
 impl Replay {
     pub(super) fn new(time: &Timeline) -> Self {
         Replay(time.world().clone())
     }
 
-    pub(super) fn at(&mut self, time: &Timeline, actions: &[Intervention], at: SimTime) -> &World {
+    pub(super) fn advance(&mut self, time: &Timeline, actions: &[Intervention], at: SimTime) {
         if self.0.interventions() != actions || self.0.now() > at {
             let mut branch = time.clone();
             branch.branch_before(actions.len(), "replay");
@@ -26,7 +26,6 @@ impl Replay {
             self.0.stop_checking();
         }
         self.0.run_until(at, u64::MAX);
-        &self.0
     }
 }
 
@@ -140,7 +139,8 @@ impl Oracle<'_> {
 
     /// The GPU-hours that each fault cost each job, oldest first: its unsaved work, and its restart.
     pub(super) fn losses(&self) -> BTreeMap<JobId, Vec<f64>> {
-        let stuck = self.stuck().into_iter().map(|job| (job.spec.id, job.attempt));
+        let stuck = self.stuck().into_iter().filter(|job| self.has_lost_a_node(job));
+        let stuck = stuck.map(|job| (job.spec.id, job.attempt));
         let mut losses: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (job, attempt) in self.requeued().chain(stuck) {
             let lost = match self.attempt(job, attempt).unwrap().until {
@@ -150,6 +150,22 @@ impl Oracle<'_> {
             losses.entry(job).or_default().push(lost + self.spent(job, attempt + 1, &[StretchKind::Restart]));
         }
         losses
+    }
+
+    /// Otherwise, a stuck job only waits for its launch order.
+    fn has_lost_a_node(&self, job: &JobRecord) -> bool {
+        let events = self.world.events().iter().filter(|record| record.at >= job.started_at);
+        let fenced = Vec::from_iter(events.filter_map(|record| match record.event {
+            Event::NodeFencedItself { node, .. } => Some(node),
+            _ => None,
+        }));
+        job.placement.nodes().any(|node| {
+            let agent = &self.world.agents()[node.index()];
+            !agent.is_up()
+                || agent.is_fenced()
+                || agent.booted_at() > job.started_at
+                || fenced.contains(&node)
+        })
     }
 
     fn spent(&self, job: JobId, attempt: u32, kinds: &[StretchKind]) -> f64 {

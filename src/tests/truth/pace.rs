@@ -61,7 +61,8 @@ impl Visit {
         let view = resources.resource::<Orbit>().now;
         Frame {
             lines: [caption.title.clone(), caption.body.clone()],
-            labels: labels.into_iter().flatten().map(label).collect(),
+            // The pile's label comes, moves and goes with the pile.
+            labels: labels.into_iter().flatten().map(label).filter(|(name, _)| name != "more").collect(),
             camera: (
                 view.target.extend(view.distance).to_array().map(|meters| (100.0 * meters) as i32),
                 resources.resource::<CurrentScene>().0.chain_slide > 0.0,

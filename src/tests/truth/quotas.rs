@@ -8,8 +8,9 @@ use switchyard_view::captions::Topic;
 use switchyard_view::scenes::SceneControl;
 
 use super::Visit;
-use super::claims::{Claim, is_about, is_at, job, number};
+use super::claims::{Claim, job};
 use super::oracle::Oracle;
+use super::reading::{is_about, is_at, number};
 
 pub(super) const CLAIMS: &[Claim] = &[
     ("a team that lends its gpus may have to wait to get them back", |o, _| {

@@ -15,7 +15,7 @@ use switchyard_view::scenes::side_by_side::SideOption;
 
 use super::super::fake_browser::stall_workers;
 use super::Visit;
-use super::claims::captures;
+use super::reading::captures;
 use crate::features::split::Split;
 use crate::navigation::link::switchyard_link;
 

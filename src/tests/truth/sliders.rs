@@ -6,9 +6,9 @@ use switchyard_model::SimTime;
 use switchyard_view::scenes::{Lead, Prediction, SceneControl, SceneView};
 
 use super::Visit;
-use super::claims::{number, secs};
 use super::hall::allows;
 use super::oracle::Replay;
+use super::reading::{number, secs};
 use crate::state::display::Observed;
 use crate::views::open_scene::SceneSlot;
 

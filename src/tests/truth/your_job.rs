@@ -7,8 +7,9 @@ use switchyard_sim::{Command, JobRecord, JobState};
 use switchyard_view::captions::Topic;
 
 use super::Visit;
-use super::claims::{Claim, count, job, number, secs};
+use super::claims::{Claim, job};
 use super::oracle::Oracle;
+use super::reading::{count, number, secs};
 
 pub(super) const CLAIMS: &[Claim] = &[
     ("your job", |o, _| matches!(yours(o).state, JobState::Pending | JobState::Running)),

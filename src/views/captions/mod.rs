@@ -16,9 +16,10 @@ use switchyard_model::SimTime;
 use switchyard_panels::{MIDDLE, TabView};
 use switchyard_view::announce;
 use switchyard_view::captions::{
-    Caption, CaptionSources, Focus, Narrator, Shot, Topic, Viewer, choose, headline, inside_node, ringed,
+    Caption, CaptionSources, Focus, Narrator, Shot, Topic, Viewer, choose, headline, inside_node,
 };
 use switchyard_view::raft::bring_replicas_forward;
+use switchyard_view::scene_notes::circled_jobs;
 
 use self::explain::Explanation;
 pub(crate) use self::explain::TourMessage;
@@ -39,7 +40,7 @@ use crate::views::situation::EVERY;
 
 /// A longer gap between frames means the tab was hidden, so it doesn't count as reading time.
 const LONGEST_FRAME: f64 = 1.0;
-/// On a narrower page, an action's strip starts closed.
+/// On a narrower or lower page, an action's strip starts closed, because it would take the queue's room.
 const STRIP_OPENS_FROM: f32 = 600.0;
 
 #[derive(Resource, Default)]
@@ -202,8 +203,8 @@ fn narrate(
     let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
     let (world, playing, controls) =
         (simulation.world(), simulation.playback.is_playing(), page.options.controls);
-    let started_there = baseline.view().map(|view| ringed(&scene.0, &view.started_there));
-    let rings_changed = rings.set_if_neq(Ringed(started_there.unwrap_or_default()));
+    let circled = baseline.choices().first().map(|view| circled_jobs(world, &scene.0, view));
+    let rings_changed = rings.set_if_neq(Ringed(circled.unwrap_or_default()));
 
     let captions = &mut *captions;
     let has_touch = window.width() < MIDDLE || browser.has_touch();
@@ -280,8 +281,8 @@ fn narrate(
         bring_replicas_forward(world, &mut wanted.focus);
     }
     wanted.focus.shows_gap |= captions.strip == Some(true);
-    wanted.focus.hides_strip =
-        page.details().is_some() || !captions.strip.unwrap_or(window.width() >= STRIP_OPENS_FROM);
+    wanted.focus.hides_strip = page.details().is_some()
+        || !captions.strip.unwrap_or(window.size().min_element() >= STRIP_OPENS_FROM);
 
     let before = captions.shown().clone();
     let interrupts = std::mem::take(&mut captions.is_interrupted);

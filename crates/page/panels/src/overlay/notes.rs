@@ -111,7 +111,7 @@ fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> Cubic
         let (start, end) =
             (from.center_bottom() + vec2(0.0, 3.0), to.left_top() + vec2(-4.0, 0.25 * to.height()));
         let drop = end.y - start.y;
-        let left = start.x.min(end.x - 1.5 * drop);
+        let left = start.x.min(end.x - 1.5 * drop).max(0.0);
         [start, pos2(left, start.y + 0.3 * drop), pos2(left, end.y + 0.1 * drop), end]
     } else {
         let side = (from.center().x - to.center().x).signum();

@@ -7,7 +7,7 @@ use switchyard_model::{JobId, NodeId};
 use super::caption::Anchor;
 use crate::layout::control::{cell_bounds, replica_bounds};
 use crate::layout::face::RELIEF;
-use crate::layout::labels::pile_labels;
+use crate::layout::labels::pile_label;
 use crate::layout::lane::queue_blocks;
 use crate::layout::nvl72;
 use crate::layout::parts::rack_bounds;
@@ -34,7 +34,7 @@ pub fn anchor_bounds(scene: &SceneState, anchor: Anchor) -> Option<Bounds> {
         Anchor::Thing(thing) => {
             let highest = boxes(scene, thing).into_iter().max_by(|a, b| a.pose.at.y.total_cmp(&b.pose.at.y));
             let is_job = matches!(thing, Thing::Job(_));
-            highest.or_else(|| pile_labels(scene).first().filter(|_| is_job).map(|label| point(label.at)))
+            highest.or_else(|| pile_label(scene).filter(|_| is_job).map(|label| point(label.at)))
         }
     }
 }

@@ -9,15 +9,15 @@ use switchyard_sim::{Endpoint, Replica, World, replica_of};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic, replicas};
 use super::{logs, recovery};
-use crate::cost::{Cost, CostChart};
-use crate::situation::{Outage, Situation, majority};
+use crate::cost::Cost;
+use crate::situation::{Situation, majority};
 use crate::status::running_jobs_now;
 
 /// How long the camera stays with a new leader, in seconds.
-const RESULT_SECS: f64 = 5.0;
+const RESULT_SECS: f64 = 3.0;
 
 /// `Replicas D and E`. A bare "A" would read as an article.
-pub(super) fn letters(replicas: &[ReplicaId]) -> String {
+pub(crate) fn letters(replicas: &[ReplicaId]) -> String {
     let letters: Vec<String> = replicas.iter().map(|id| id.letter().to_string()).collect();
     format!("{} {}", if replicas.len() == 1 { "Replica" } else { "Replicas" }, listed(&letters))
 }
@@ -107,10 +107,9 @@ pub(super) fn elected(world: &World, now: &Situation, leader: ReplicaId) -> Capt
         .costing(Some(cost))
 }
 
-/// The camera stays with the logs as long as they are partitioned, and otherwise returns to the cluster.
+/// A short look at the replicas, after which the camera returns to the cluster.
 fn result(world: &World, notes: Vec<Note>) -> Focus {
-    let focus = control_plane(world, notes);
-    Focus { secs: (focus.shot != Shot::Logs).then_some(RESULT_SECS), ..focus }
+    Focus { secs: Some(RESULT_SECS), ..control_plane(world, notes) }
 }
 
 fn pause_caveat(world: &World) -> &'static str {
@@ -122,8 +121,8 @@ fn pause_caveat(world: &World) -> &'static str {
 }
 
 fn outage(world: &World, now: &Situation) -> Cost {
-    let Outage { from, until: end, before } = now.control.outage;
-    let (value, unit) = match end.unwrap_or(world.now()).since(from).as_secs_f64() {
+    let end = now.control.outage.until;
+    let (value, unit) = match now.control.outage.length(world.now()).as_secs_f64() {
         secs if secs < 100.0 => (format!("{secs:.1}"), "seconds"),
         secs => (grouped((secs / 60.0).round() as u64), "minutes"),
     };
@@ -134,10 +133,6 @@ fn outage(world: &World, now: &Situation) -> Cost {
         detail: if end.is_some() { pause_caveat(world) } else { "So far" }.to_owned(),
         about: "How long the cluster went without a working leader. No job can start without one.",
         tone: if end.is_some() { Tone::Plain } else { Tone::Bad },
-        chart: Some(CostChart::Outage {
-            before: before.map(ReplicaId::letter),
-            after: now.control.leader().map(ReplicaId::letter),
-        }),
     }
 }
 
@@ -159,7 +154,6 @@ pub(super) fn quorum_kept(world: &World, now: &Situation) -> Caption {
         detail: format!("A quorum takes {needed}"),
         about: "The leader and the replicas that it can reach. It can commit as long as they are a majority.",
         tone: Tone::Plain,
-        chart: None,
     };
     Caption::new(Topic::Change, title, body).pointing(result(world, Vec::new())).costing(Some(cost))
 }
@@ -178,7 +172,7 @@ pub(super) fn no_quorum(world: &World, now: &Situation) -> Option<Caption> {
         }
     };
     let body = format!("{why} {}", running_jobs_now(world, &now.nodes).unwrap_or_default());
-    let focus = Focus { secs: Some(RESULT_SECS), ..control_plane(world, Vec::new()) };
+    let focus = result(world, Vec::new());
     let title = if now.nodes.fenced > 0 && now.nodes.expiring == 0 {
         match world.services() {
             Some(_) => "There is no quorum, so all training has stopped.",

@@ -1,12 +1,13 @@
 //! Captions about a log entry that a partition stranded, and about its replacement.
 
-use switchyard_actions::words::counted;
+use switchyard_actions::entry::EntryLabel;
 use switchyard_model::ReplicaId;
 use switchyard_sim::World;
 
 use super::caption::{Anchor, Caption, Focus, Note, Shot, Tone, Topic};
 use super::election::{control_plane, letters};
 use crate::log_conflict::LogConflict;
+use crate::situation::majority;
 
 /// A note on the lowest copy of the entry in its column, where the leader is on top.
 fn note(world: &World, conflict: &LogConflict, tone: Tone, text: String) -> Option<Note> {
@@ -19,11 +20,11 @@ fn note(world: &World, conflict: &LogConflict, tone: Tone, text: String) -> Opti
 
 pub(super) fn stranded_note(world: &World) -> Option<Note> {
     let conflict = LogConflict::stranded(world)?;
-    let text = format!(
-        "This version of entry {} reached only {}, so it doesn't count.",
-        conflict.index,
-        counted(conflict.holders.len() as u64, "replica")
-    );
+    let holder = world.replicas().get(conflict.holders.first()?.index())?;
+    let decision = EntryLabel::of(world, holder.raft()?.log().entry(conflict.index)?);
+    let (needed, reached) = (majority(world).0, conflict.holders.len());
+    let text =
+        format!("“{}{}” needs {needed} replicas, and reached {reached}.", decision.action, decision.job);
     note(world, &conflict, Tone::Bad, text)
 }
 

@@ -1,23 +1,19 @@
-//! What faults have cost, in words and as the leading metric.
+//! What faults have cost, in words and as a metric.
 
 use std::collections::BTreeSet;
 
 use switchyard_actions::words::{counted, grouped, span, unit, units_of};
-use switchyard_model::{NodeId, SimDuration, SimTime, with_cost};
+use switchyard_model::{NodeId, SimDuration, with_cost};
 use switchyard_sim::World;
 
 use super::caption::Tone;
-use crate::cost::{Cost, CostChart};
+use crate::cost::Cost;
 use crate::situation::{Damage, Nodes};
 
 /// The work that all interrupted jobs have lost in this run, if there are any.
 pub(super) fn lost_work(world: &World, damage: &Damage) -> Option<Cost> {
-    const STEPS: u64 = 60;
-    let (now, total) = (world.now(), damage.hours_by(world.now()));
-    let period = damage.lost.iter().map(|waste| now.since(waste.until) + waste.length()).max()?.as_micros();
-    let times = (0..=STEPS)
-        .rev()
-        .map(|step| SimTime::from_micros(now.as_micros().saturating_sub(period * step / STEPS)));
+    let total =
+        damage.lost.iter().chain(&damage.restarts).map(|waste| waste.hours).reduce(|sum, more| sum + more)?;
     let detail = match &damage.lost[..] {
         _ if !damage.restarts.is_empty() => {
             format!(
@@ -41,9 +37,8 @@ pub(super) fn lost_work(world: &World, damage: &Damage) -> Option<Cost> {
         value: hours(total),
         unit: hours_unit(world, total),
         detail,
-        about: "What faults have cost in this run: the work since each job's last checkpoint, the time that it was stuck, and its restart. Without checkpoints, a job loses all of its work. The chart shows when that time was spent.",
+        about: "What faults have cost in this run: the work since each job's last checkpoint, the time that it was stuck, and its restart. Without checkpoints, a job loses all of its work.",
         tone: Tone::Bad,
-        chart: CostChart::total(&times.map(|at| (at, damage.hours_by(at))).collect::<Vec<_>>()),
     })
 }
 
@@ -56,7 +51,6 @@ pub(super) fn unavailable(world: &World, nodes: &Nodes) -> Cost {
         detail: format!("On {count} of {}", counted(world.agents().len() as u64, "node")),
         about: "No job can start on a node that is down or cut off from the leader.",
         tone: Tone::Bad,
-        chart: None,
     }
 }
 
@@ -71,7 +65,7 @@ pub(crate) fn hours(amount: f64) -> String {
 }
 
 /// `9.1 GPU-hours`.
-pub(super) fn gpu_hours(world: &World, amount: f64) -> String {
+pub(crate) fn gpu_hours(world: &World, amount: f64) -> String {
     format!("{} {}", hours(amount), hours_unit(world, amount))
 }
 

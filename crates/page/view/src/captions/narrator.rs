@@ -2,16 +2,16 @@
 //!
 //! The narrator never holds a sentence back. Playback slows down instead, so that there is time to read.
 
-use super::caption::{Caption, Focus};
-
-/// A visitor who asks for a higher speed wants to get ahead, and not to read about each failure.
-pub const FASTEST_NARRATED: f64 = 600.0;
+use super::caption::{Caption, Focus, Shot};
 
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
     shown: Caption,
     /// For how many seconds of play its topic has been on screen.
     secs: f64,
+    /// For how many seconds of play the replicas have been the subject since the last action or election. This goes on across
+    /// topics, or else each new one would take the camera back to them.
+    replica_secs: f64,
 }
 
 impl Narrator {
@@ -20,7 +20,15 @@ impl Narrator {
     pub fn update(&mut self, caption: Caption, interrupts: bool, played_secs: Option<f64>) -> bool {
         let is_new = interrupts || caption.topic != self.shown.topic;
         let secs = if is_new { 0.0 } else { self.secs + played_secs.unwrap_or(0.0) };
-        *self = Narrator { shown: caption, secs };
+        let is_on_replicas = matches!(caption.focus.shot, Shot::ControlPlane | Shot::Logs);
+        let replica_secs = match (is_on_replicas, caption.focus.secs) {
+            _ if interrupts => 0.0,
+            (true, None) => 0.0,
+            (true, Some(_)) => self.replica_secs + played_secs.unwrap_or(0.0),
+            (false, _) => self.replica_secs,
+        };
+        *self = Narrator { shown: caption, secs, replica_secs };
+        let secs = if is_on_replicas { replica_secs } else { secs };
         if self.shown.focus.secs.is_some_and(|limit| secs >= limit) {
             self.shown.focus = Focus::default();
         }

@@ -88,8 +88,14 @@ impl<'a> Subject<'a> {
         });
         let failures = world.failed_nodes().map(|(node, failure)| (failure.since, node, "failed"));
         let (at, node, verb) =
-            kills.chain(failures).max_by_key(|&(at, node, _)| (Some(node) == preferred, at))?;
-        let text = format!("{} {verb} at {}", node_name(world.fleet(), node), minute(at, world.now()));
+            kills.clone().chain(failures).max_by_key(|&(at, node, _)| (Some(node) == preferred, at))?;
+        let name = match self.thing {
+            Thing::Rack(_) if kills.filter(|kill| kill.0 == at).count() == self.ids.len() => {
+                self.short.clone()
+            }
+            _ => node_name(world.fleet(), node),
+        };
+        let text = format!("{name} {verb} at {}", minute(at, world.now()));
         Some(Note::at(Thing::Node(node), Tone::Bad, text))
     }
 }
@@ -116,7 +122,7 @@ pub(super) fn down(world: &World, now: &Situation) -> Option<Caption> {
                 "{state}, so {} out of service.",
                 counted_are(units_on(world, nodes.ids), unit(world.fleet()))
             ),
-            format!("The cluster has less capacity until {it} {is} restarted."),
+            format!("The cluster has less capacity until {it} {is} repaired."),
         ),
         stopped => (
             format!("{state}, and {} stopped.", counted(stopped, "model replica")),
@@ -131,16 +137,18 @@ pub(super) fn down(world: &World, now: &Situation) -> Option<Caption> {
     Some(Caption::new(Topic::Change, title, body).pointing(focus).costing(Some(cost)))
 }
 
-pub(super) fn cut_off(world: &World, now: &Situation) -> Option<Caption> {
+/// In a run that `is_hurried`, it says only what stays true after the leases have ended.
+pub(super) fn cut_off(world: &World, now: &Situation, is_hurried: bool) -> Option<Caption> {
     let nodes = Subject::of(world, now, Trouble::CutOff)?;
     let (state, Subject { it, its, .. }) = (nodes.state(), &nodes);
     let stuck = now.damage.victims.iter().filter(|victim| victim.stage == Stage::Stuck);
     let has_stuck = stuck.flat_map(|victim| &victim.nodes).any(|node| nodes.ids.contains(node));
-    let title = match now.nodes.expiring > 0 && !has_stuck {
+    let title = match now.nodes.expiring > 0 && now.nodes.fenced == 0 && !has_stuck && !is_hurried {
         true => format!("{state}, but {its} jobs keep running."),
         false => format!("{state} from the leader."),
     };
-    let (lease, is_waiting) = (span(world.timing().lease()), now.nodes.expiring > 0 || has_stuck);
+    let (lease, is_waiting) =
+        (span(world.timing().lease()), (now.nodes.expiring > 0 || has_stuck) && !is_hurried);
     let mut body = if !is_waiting {
         "No job can start there until the leader is back in contact.".to_owned()
     } else if is_broken(world, Sabotage::AgentsFenceThemselves) {

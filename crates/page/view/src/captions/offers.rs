@@ -23,7 +23,7 @@ pub(super) fn repair(world: &World, action: &[Intervention]) -> Option<Offer> {
     });
     let ends_with_crash = action.last().is_some_and(|last| matches!(last.command, Command::CrashNode(_)));
     if let Some(rack) = rack.filter(|_| ends_with_crash) {
-        return Some(Offer::main("Restart rack", Intent::Restart(Thing::Rack(rack.id))));
+        return Some(Offer::main("Repair rack", Intent::Restart(Thing::Rack(rack.id))));
     }
     world.interventions().iter().rev().enumerate().find_map(|(age, one)| {
         let is_last_action = age < action.len();
@@ -60,8 +60,7 @@ fn restore_quorum(world: &World) -> Option<Offer> {
 
 fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(String, Intent)> {
     let restart = |thing, name: &str| {
-        let verb = if matches!(thing, Thing::Node(_)) { "Repair" } else { "Restart" };
-        (!has_power(world, thing)).then(|| (format!("{verb} {name}"), Intent::Restart(thing)))
+        (!has_power(world, thing)).then(|| (format!("Repair {name}"), Intent::Restart(thing)))
     };
     match command {
         Command::CrashNode(node) if is_last_action && nodes_down(world).count() == 1 => {

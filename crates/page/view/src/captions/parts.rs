@@ -84,7 +84,6 @@ pub(super) fn slowed(world: &World, part: Part, job: JobId, traffic: &Traffic) -
         rule(world, part)?,
     );
     let cost = Cost {
-        chart: None,
         label: "Time per step",
         value: step_time(&traffic.now),
         unit: String::new(),

@@ -46,7 +46,15 @@ pub(super) fn recovering(
     let is_sole_cause = victims.iter().all(|victim| nodes.ids.contains(&victim.lost_node))
         && nodes.ids.iter().all(|node| victims.iter().any(|victim| victim.nodes.contains(node)));
     caption.title = match nodes.fenced(now) {
-        Some(title) => title,
+        Some(title) => {
+            // The usual supporting lines refer to the jobs in the title, or to a wait that is over.
+            caption.body = match now.nodes.connected {
+                0 => "No job can start until the leader can reach a node again.",
+                _ => "Any work that wasn't saved is lost.",
+            }
+            .to_owned();
+            title
+        }
         None if is_sole_cause && jobs.largest.stage != Stage::Stuck => {
             format!("{}, so {}", nodes.state(), caption.title)
         }
@@ -220,10 +228,10 @@ impl<'a> Jobs<'a> {
         } else {
             let wait = format!(" and waited {} in the queue", whole_minutes(largest.waited));
             let wait = if largest.waited.as_secs_f64() < 5.0 { "" } else { &wait };
-            (
-                format!("{name} {did} at {}.", minute(largest.since, world.now())),
-                format!("It lost {lost}{wait}."),
-            )
+            let when = largest
+                .failed_at
+                .map(|at| format!(" {} after the failure", whole_minutes(largest.since.since(at))));
+            (format!("{name} {did}{}.", when.unwrap_or_default()), format!("It lost {lost}{wait}."))
         };
         let (job, mut focus) = (Thing::Job(largest.job), Focus { secs: Some(4.0), ..Focus::default() });
         if world.cluster_state().job(largest.job)?.state == JobState::Running {

@@ -1,20 +1,18 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
-use switchyard_actions::baseline::{Contrast, Point};
+use switchyard_actions::baseline::Contrast;
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, grouped, minute, unit};
 use switchyard_controls::intent::{Intent, ScriptIntent};
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::JobId;
 use switchyard_sim::{Command, World};
 
 use super::caption::{Caption, Focus, Note, Offer, Tone, Topic};
 use super::losses::{hours, hours_unit};
-use crate::cost::{Cost, CostChart};
-use crate::layout::lane::lane_blocks;
-use crate::scene_state::SceneState;
-use crate::situation::{Comparison, LEAST_HOURS, Situation};
+use crate::cost::Cost;
+use crate::situation::{LEAST_HOURS, Situation};
 
 pub(super) fn backfilled(world: &World, now: &Situation, job: JobId) -> Option<Caption> {
     let (reservation, names) = (&now.gap.as_ref()?.reservation, world.names());
@@ -30,25 +28,8 @@ pub(super) fn backfilled(world: &World, now: &Situation, job: JobId) -> Option<C
     Some(Caption::new(Topic::Backfilled(job), title, body).pointing(focus))
 }
 
-/// The same moments in the run and in its baseline, from the action on.
-fn pairs(view: Option<&Comparison>) -> impl Iterator<Item = (&Point, &Point)> {
-    view.into_iter().flat_map(|Comparison { baseline: view, .. }| {
-        let [shown, other] = view.courses();
-        shown.curve.iter().zip(&other.curve).filter(|(point, _)| point.at >= view.since)
-    })
-}
-
-pub(super) fn work_gained(world: &World, view: Option<&Comparison>) -> Cost {
-    let mut values: Vec<_> = pairs(view)
-        .map(|(shown, other)| (shown.at, (shown.worked_secs as f64 - other.worked_secs as f64) / 3_600.0))
-        .collect();
-    let gained = values.last().map_or(0.0, |(_, total)| *total);
+pub(super) fn work_gained(world: &World, gained: f64) -> Cost {
     let is_behind = gained <= -LEAST_HOURS;
-    if is_behind {
-        for (_, total) in &mut values {
-            *total = -*total;
-        }
-    }
     Cost {
         label: if is_behind { "Less work done with backfill" } else { "Work gained by backfill" },
         value: hours(gained.abs()),
@@ -56,19 +37,11 @@ pub(super) fn work_gained(world: &World, view: Option<&Comparison>) -> Cost {
         detail: "Since you turned it on".to_owned(),
         about: "The work that jobs have done since the two runs diverged, compared with the other run.",
         tone: if is_behind { Tone::Bad } else { Tone::Plain },
-        chart: CostChart::total(&values),
     }
 }
 
-pub(super) fn wait_added(view: Option<&Comparison>) -> Cost {
-    let extra = view.map_or(0.0, Comparison::extra_wait);
+pub(crate) fn wait_added(extra: f64) -> Cost {
     let is_saved = 60.0 * extra <= -0.5;
-    let sign = if is_saved { -1.0 } else { 1.0 };
-    let values: Vec<_> = pairs(view)
-        .map(|(shown, other)| {
-            (shown.at, sign * (shown.waited.as_secs_f64() - other.waited.as_secs_f64()) / 3_600.0)
-        })
-        .collect();
     let (value, unit) = if extra.abs() < 1.0 {
         (format!("{:.0}", 60.0 * extra.abs()), "minutes")
     } else {
@@ -80,8 +53,11 @@ pub(super) fn wait_added(view: Option<&Comparison>) -> Cost {
         value,
         detail: "Summed over all jobs".to_owned(),
         about: "The total time that jobs have spent pending since the two runs diverged, compared with the other run.",
-        tone: if is_saved { Tone::Good } else { Tone::Bad },
-        chart: CostChart::total(&values),
+        tone: match 60.0 * extra {
+            _ if is_saved => Tone::Good,
+            ..0.5 => Tone::Plain,
+            _ => Tone::Bad,
+        },
     }
 }
 
@@ -145,13 +121,12 @@ pub(super) fn compared(world: &World, now: &Situation) -> Option<Caption> {
             Command::SetBackfill(on) if on == world.setting().backfill => backfill_set(world, on).body,
             _ => "The two runs differ only in what you changed.".to_owned(),
         };
-        let cost = stranded(world).unwrap_or_else(|| wait_added(now.comparison.as_ref()));
+        let cost = stranded(world).unwrap_or_else(|| wait_added(view.difference.extra_wait_hours()));
         return Some(Caption::new(Topic::Compared, title, body).costing(Some(cost)));
     }
     let amount = if shown.failed > other.failed { "More" } else { "Fewer" };
     let title = format!("{amount} jobs have failed than {}.", view.label);
     let failures = Cost {
-        chart: None,
         label: if shown.failed > other.failed { "Extra failed jobs" } else { "Failures prevented" },
         value: grouped(shown.failed.abs_diff(other.failed)),
         unit: String::new(),
@@ -168,7 +143,6 @@ pub(super) fn stranded(world: &World) -> Option<Cost> {
     let (stranded, unit) = (world.stranded(), unit(world.fleet()));
     let time = world.ledger().stranded.as_hours_f64();
     (time >= LEAST_HOURS && kubernetes::is_in_force(world)).then(|| Cost {
-        chart: None,
         label: "Allocated but idle",
         value: hours(time),
         unit: hours_unit(world, time),
@@ -176,10 +150,4 @@ pub(super) fn stranded(world: &World) -> Option<Cost> {
         about: "A pod holds its GPUs once it is bound, but its job does no work until all of its pods are bound.",
         tone: Tone::Bad,
     })
-}
-
-/// The jobs drawn in the queue that have already `started` in the baseline.
-pub fn ringed(scene: &SceneState, started: &[(JobId, SimTime)]) -> Vec<JobId> {
-    let drawn = lane_blocks(scene).into_iter().map(|block| block.job);
-    drawn.filter(|job| started.iter().any(|(other, _)| other == job)).collect()
 }

@@ -3,15 +3,15 @@
 use switchyard_actions::commands::{attributed, describe_command};
 use switchyard_actions::events::decisions;
 use switchyard_actions::mark::Mark;
-use switchyard_actions::words::{capitalised, counted};
-use switchyard_controls::intent::{CutDirection, Intent, Tab};
+use switchyard_actions::words::capitalised;
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, World};
 
 use super::caption::{Caption, LabLink, Offer, Shot, Topic};
 use super::{
     Lifetime, election, inference, logs, losses, nodes, offers, parts, queues, recovery, scheduling,
 };
-use crate::situation::{Comparison, Context, Fact, Situation, Trouble};
+use crate::situation::{Context, Fact, Situation, Trouble};
 use crate::status::status;
 
 /// Whether captions report this event, so that a screen reader needn't announce it separately.
@@ -44,7 +44,7 @@ pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<
             caption.offers.push(Offer::new("Show invariants", Intent::OpenTab(Tab::Invariants)));
         }
         (Fact::Shortfall(_), _) | (_, None) => {}
-        (_, Some(action)) => follow_action(&mut caption, world, now, &action.command),
+        (_, Some(action)) => follow_action(&mut caption, world, now, action, context),
     }
     // During a shortfall, the number of model replicas leads the metrics.
     let lost = || losses::lost_work(world, &now.damage).filter(|_| caption.topic != Topic::Inference);
@@ -57,11 +57,6 @@ pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<
     if has_repair && offers::is_more_broken(world, &caption.offers) {
         caption.offers.truncate(1);
         caption.offers.push(Offer::new("Repair all", Intent::RepairAll));
-    }
-    if matches!(now.action.last().map(|last| &last.command), Some(Command::Partition(_)))
-        && caption.offers.len() < 2
-    {
-        caption.offers.push(Offer::new("Draw your own", Intent::TakePen(Some(CutDirection::Both))));
     }
     if now.is_visitors {
         caption.offers.push(Offer::new("Undo", Intent::Undo));
@@ -111,7 +106,7 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
         Fact::LogsDiffer => logs::differ(world),
         Fact::EntryReplaced(conflict) => logs::replaced(world, conflict),
         Fact::Nodes(Trouble::Down) => nodes::down(world, now)?,
-        Fact::Nodes(Trouble::CutOff) => nodes::cut_off(world, now)?,
+        Fact::Nodes(Trouble::CutOff) => nodes::cut_off(world, now, context.is_hurried)?,
         Fact::Recovering(_, victims, trouble) => recovery::recovering(world, now, victims, *trouble)?,
         Fact::Aborted(part, victims) => parts::aborted(world, *part, victims)?,
         Fact::Slowed(part, job, traffic) => parts::slowed(world, *part, *job, traffic)?,
@@ -125,14 +120,7 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
         Fact::EvictionLoop(jobs) => queues::looping(world, jobs),
         Fact::Shortfall(status) => inference::shortfall(world, now.services.len(), status),
         Fact::Compared => scheduling::compared(world, now)?,
-        Fact::RepairedLate => {
-            let jobs = match now.damage.jobs {
-                1 => world.names().job_phrase(now.damage.victims.first()?.job),
-                jobs => counted(jobs as u64, "job"),
-            };
-            let lost = losses::gpu_hours(world, now.damage.hours_by(world.now()));
-            done(format!("That doesn't bring back the {lost} that {jobs} lost."))?
-        }
+        Fact::RepairedLate => done("That doesn't bring back the work that was lost.".to_owned())?,
         Fact::Done => done(refusal(world, now).unwrap_or_else(|| status(world, now)))?,
     })
 }
@@ -144,31 +132,30 @@ fn refusal(world: &World, now: &Situation) -> Option<String> {
 }
 
 /// Even while the caption is about a missing leader, the scene shows what the visitor did last.
-fn follow_action(caption: &mut Caption, world: &World, now: &Situation, action: &Command) {
-    let comparison = now.comparison.as_ref();
-    match action {
-        Command::SetBackfill(on) if !matches!(now.lead, Some(Fact::Recovering(..))) => {
+fn follow_action(
+    caption: &mut Caption,
+    world: &World,
+    now: &Situation,
+    action: &Intervention,
+    context: Context<'_>,
+) {
+    let Intervention { command, .. } = action;
+    match command {
+        Command::SetBackfill(on) if !matches!(now.lead, Some(Fact::Recovering(..) | Fact::Nodes(_))) => {
             (caption.focus.shot, caption.focus.shows_gap) = (Shot::Cluster, true);
-            if now.has_leader() {
-                let cost = if *on && !comparison.is_some_and(Comparison::spans_several_actions) {
-                    scheduling::work_gained(world, comparison)
-                } else {
-                    scheduling::wait_added(comparison)
-                };
-                caption.cost = Some(cost);
+            let effect = context.effects.iter().find(|effect| effect.action == *action);
+            if let Some(effect) = effect.filter(|_| now.has_leader()) {
+                caption.cost = Some(match on {
+                    true => scheduling::work_gained(world, effect.extra_work_hours),
+                    false => scheduling::wait_added(effect.extra_wait_hours),
+                });
             }
         }
         Command::Partition(side) if side.iter().any(|host| !matches!(host, Endpoint::Node(_))) => {}
         Command::CrashNode(_) | Command::Partition(_) => caption.focus.shot = Shot::Cluster,
         _ => {}
     }
-    if matches!(&now.action[..], [.., heal, _] if heal.command == Command::Heal)
-        && matches!(action, Command::Partition(_))
-        && caption.topic == Topic::Waiting
-    {
-        caption.body.insert_str(0, "This replaced the last partition. ");
-    }
-    caption.lab = lab_for(action);
+    caption.lab = lab_for(command);
 }
 
 fn lab_for(action: &Command) -> Option<LabLink> {

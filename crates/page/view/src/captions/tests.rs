@@ -8,7 +8,7 @@ use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_actions::resolve::{Action, IntentContext, usual_side};
 use switchyard_actions::testing::{job, pass, scenario, world};
 use switchyard_actions::thing::Thing;
-use switchyard_controls::intent::Intent;
+use switchyard_controls::intent::{Cut, Intent};
 use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
@@ -83,7 +83,7 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
     assert_eq!(format!("{:.1}", world.ledger().interrupted.as_hours_f64()), requeued.cost.unwrap().value);
 
     pass(&mut world, 600);
-    insta::assert_snapshot!(told(&world).text(), @"Job 2 restarted from scratch at 00:40. It lost 12.0 GPU-hours and waited 10 min in the queue.");
+    insta::assert_snapshot!(told(&world).text(), @"Job 2 restarted from scratch 10 min after the failure. It lost 12.0 GPU-hours and waited 10 min in the queue.");
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn restarting_a_node_does_not_bring_back_the_lost_work() {
     press(&mut world, &Intent::Restart(Thing::Node(NodeId(1))));
     pass(&mut world, 60);
     let caption = told(&world);
-    insta::assert_snapshot!(caption.text(), @"You restarted node n2. That doesn't bring back the 11.9 GPU-hours that job 2 lost.");
+    insta::assert_snapshot!(caption.text(), @"You restarted node n2. That doesn't bring back the work that was lost.");
     assert_eq!(caption.cost.unwrap().label, "Lost work");
 }
 
@@ -127,7 +127,8 @@ fn healing_counts_only_the_jobs_that_the_partition_stopped() {
     };
     assert_eq!(after(5).cost, None);
     // 8 GPUs for half an hour.
-    insta::assert_snapshot!(after(60).body, @"That doesn't bring back the 4.0 GPU-hours that job 1 lost.");
+    assert_eq!(after(60).cost.unwrap().value, "4.0");
+    insta::assert_snapshot!(after(60).body, @"That doesn't bring back the work that was lost.");
 }
 
 #[test]
@@ -147,7 +148,7 @@ fn an_outage_of_the_control_plane_shows_its_length_and_then_the_lost_work() {
 
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
     let repair = told(&world).offers.remove(0);
-    assert!(repair.is_main && repair.label.starts_with("Restart replica"), "{repair:?}");
+    assert!(repair.is_main && repair.label.starts_with("Repair replica"), "{repair:?}");
     pass(&mut world, 1);
     press(&mut world, &repair.intent);
     pass(&mut world, 90);
@@ -214,24 +215,24 @@ fn a_sentence_about_a_longer_wait_gets_no_caveat_about_the_pause() {
 }
 
 #[test]
-fn each_press_of_partition_puts_up_one_wall_and_teaches_the_next_idea() {
-    let mut world = RunSource::yard(None, FIRST_SEED).world().unwrap();
-    world.run_until(FIRST_MOMENT, u64::MAX);
-    let mut titles = Vec::new();
-    for _ in 0..3 {
-        press(&mut world, &Intent::PartitionNetwork);
+fn each_cut_puts_up_one_wall_and_the_worst_has_the_headline() {
+    let mut first = RunSource::yard(None, FIRST_SEED).world().unwrap();
+    first.run_until(FIRST_MOMENT, u64::MAX);
+    let [leader, rack, mut all] = [Cut::Leader, Cut::Rack, Cut::AllNodes].map(|cut| {
+        let mut world = first.clone();
+        press(&mut world, &Intent::CutOff(cut));
         pass(&mut world, 30);
         let scene = SceneBuilder::new(world.jobs()).scene(&world, false);
         assert_eq!(crate::layout::cut::walls(&scene).len(), 1);
-        titles.push(told(&world).title);
-    }
-    assert!(titles[0].contains("majority"), "{titles:?}");
-    insta::assert_snapshot!(titles[1], @"Rack R1 is cut off, but its jobs keep running.");
-    insta::assert_snapshot!(titles[2], @"All 32 nodes are cut off, but their jobs keep running.");
-    pass(&mut world, 300);
-    let stopped = told(&world);
-    insta::assert_snapshot!(stopped.title, @"All 32 nodes stayed cut off and stopped their jobs.");
-    assert_eq!(labels(&stopped), ["Heal", "Draw your own", "Undo"]);
+        world
+    });
+    assert_eq!(told(&leader).topic, Topic::Elected);
+    insta::assert_snapshot!(told(&rack).title, @"Rack R1 is cut off, but its jobs keep running.");
+    insta::assert_snapshot!(told(&all).title, @"All 32 nodes are cut off, but their jobs keep running.");
+    press(&mut all, &Intent::KillLeader);
+    pass(&mut all, 700);
+    let stopped = told(&all);
+    insta::assert_snapshot!(stopped.text(), @"All 32 nodes stayed cut off and stopped their jobs. No job can start until the leader can reach a node again.");
 }
 
 #[test]
@@ -351,13 +352,6 @@ fn a_job_on_too_many_nodes_is_not_pointed_at() {
 }
 
 #[test]
-fn only_pending_jobs_are_circled() {
-    let world = world(2, vec![job(1, "a", 10, 600, 2), job(2, "a", 20, 600, 2)], 30);
-    let scene = SceneBuilder::new(world.jobs()).scene(&world, false);
-    assert_eq!(ringed(&scene, &[(JobId(1), SimTime::ZERO), (JobId(2), SimTime::from_secs(130))]), [JobId(2)]);
-}
-
-#[test]
 fn every_kind_of_detail_can_be_pointed_at_and_is_on_the_tour() {
     let mut world = world(4, vec![job(1, "a", 10, 600, 2), job(2, "a", 20, 600, 4)], 30);
     world.apply(Command::Partition(usual_side(&world))).unwrap();
@@ -388,11 +382,11 @@ fn every_kind_of_detail_can_be_pointed_at_and_is_on_the_tour() {
 #[test]
 fn a_job_that_is_not_drawn_is_never_taken_for_another() {
     let scene_of = |jobs| {
-        let world = world(4, (1..=jobs).map(|id| job(id, "a", id, 600, 4)).collect(), 40);
+        let world = world(4, (1..=jobs).map(|id| job(id, "a", 1, 600, 4)).collect(), 40);
         SceneBuilder::new(world.jobs()).scene(&world, false)
     };
-    let (long, last) = (scene_of(30), Anchor::Thing(Thing::Job(JobId(30))));
-    let more = crate::layout::labels::rest_of_queue(&long).unwrap();
+    let (long, last) = (scene_of(90), Anchor::Thing(Thing::Job(JobId(90))));
+    let more = crate::layout::labels::pile_label(&long).unwrap();
     assert_eq!(anchor_bounds(&long, last).map(|bounds| bounds.pose.at), Some(more.at));
     assert_eq!(anchor_bounds(&scene_of(3), last), None);
 }

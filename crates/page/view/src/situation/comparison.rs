@@ -1,7 +1,7 @@
 //! The other run that this one is compared with. A worker simulates it, so it may be a moment behind.
 
+use switchyard_actions::baseline::BaselineView;
 pub(crate) use switchyard_actions::baseline::SETTLING;
-use switchyard_actions::baseline::{BaselineView, Course};
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, World};
 
@@ -32,15 +32,8 @@ impl Comparison {
     }
 
     /// Whether the runs differ by more than the last action.
-    pub(crate) fn spans_several_actions(&self) -> bool {
+    fn spans_several_actions(&self) -> bool {
         self.baseline.since < self.acted_at
-    }
-
-    /// The hours that jobs have spent pending since the runs diverged, minus those in the other run.
-    pub(crate) fn extra_wait(&self) -> f64 {
-        let waited = |course: &Course| course.curve.last().map_or(0.0, |now| now.waited.as_secs_f64());
-        let [shown, other] = self.baseline.courses().map(waited);
-        (shown - other) / 3_600.0
     }
 
     pub(super) fn shows_a_difference(&self) -> bool {

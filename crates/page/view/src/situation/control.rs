@@ -1,9 +1,9 @@
 //! The state of the control plane: its quorum, its missing replicas and its latest outage.
 
 use switchyard_actions::quorum::{Quorum, electable, reaches};
-use switchyard_model::{ReplicaId, SimTime};
+use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_raft::{Role, Status};
-use switchyard_sim::{Command, Endpoint, Event, Replica, World};
+use switchyard_sim::{Command, Endpoint, Event, Intervention, Replica, World};
 
 use crate::timeline::leader_changes;
 
@@ -17,16 +17,21 @@ pub(crate) struct ControlPlane {
     pub cut_off: Vec<ReplicaId>,
     /// The electable replicas that are asking for votes or pre-votes.
     pub candidates: Vec<Status>,
+    /// The current or the latest outage.
     pub outage: Outage,
+    /// All of them, oldest first.
+    pub outages: Vec<Outage>,
 }
 
-/// The current or the latest time without a working leader.
+/// A time without a working leader.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Outage {
     pub from: SimTime,
     pub until: Option<SimTime>,
     /// The leader before the outage. A run begins without one.
     pub before: Option<ReplicaId>,
+    /// The index of the intervention that began it.
+    pub cause: Option<usize>,
 }
 
 impl ControlPlane {
@@ -35,6 +40,8 @@ impl ControlPlane {
         let deciders = if let Quorum::Led(leader) = quorum { vec![leader] } else { electable(world) };
         let voters = |is_up| world.voters().filter(move |replica| replica.is_up() == is_up).map(Replica::id);
         let statuses = deciders.iter().filter_map(|id| status_of(world, *id));
+        let outages = Outage::all(world, matches!(quorum, Quorum::Led(_)));
+        let startup = Outage { from: world.began(), until: Some(world.now()), before: None, cause: None };
         ControlPlane {
             quorum,
             down: voters(false).collect(),
@@ -43,8 +50,15 @@ impl ControlPlane {
                 .filter(|one| matches!(one.role, Role::Candidate | Role::PreCandidate))
                 .collect(),
             deciders,
-            outage: Outage::of(world, matches!(quorum, Quorum::Led(_))),
+            outage: outages.last().copied().unwrap_or(startup),
+            outages,
         }
+    }
+
+    /// The outage that this action began.
+    pub(crate) fn outage_after(&self, world: &World, action: &Intervention) -> Option<&Outage> {
+        let is_cause = |index: usize| world.interventions()[index] == *action;
+        self.outages.iter().rfind(|outage| outage.cause.is_some_and(is_cause))
     }
 
     pub(crate) const fn leader(&self) -> Option<ReplicaId> {
@@ -53,29 +67,54 @@ impl ControlPlane {
 }
 
 impl Outage {
-    fn of(world: &World, is_over: bool) -> Self {
-        let mut elections = world.landmarks().iter().rev().filter_map(|record| match record.event {
+    pub(crate) fn length(&self, now: SimTime) -> SimDuration {
+        self.until.unwrap_or(now).since(self.from)
+    }
+
+    /// One outage ends at each election. Unless `has_leader`, one more hasn't ended.
+    fn all(world: &World, has_leader: bool) -> Vec<Self> {
+        let elections = Vec::from_iter(world.landmarks().iter().filter_map(|record| match record.event {
             Event::LeaderElected { replica, .. } => Some((record.at, replica)),
             _ => None,
+        }));
+        let departures =
+            Vec::from_iter(leader_changes(world).filter_map(|(at, term)| term.is_none().then_some(at)));
+        let ends = elections.iter().map(|(at, _)| Some(*at)).chain((!has_leader).then_some(None));
+        let previous = [None].into_iter().chain(elections.iter().map(Some));
+        let outages = previous.zip(ends).map(|(previous, until)| {
+            let Some(&(elected, leader)) = previous else {
+                return Outage { from: world.began(), until, before: None, cause: None };
+            };
+            let end = until.unwrap_or(world.now());
+            let left =
+                departures.get(departures.partition_point(|at| *at < elected)).map_or(end, |at| end.min(*at));
+            let cause = cause(world, leader, elected, left);
+            let from = cause.map_or(left, |index| world.interventions()[index].at);
+            Outage { from, until, before: Some(leader), cause }
         });
-        let until = is_over.then(|| elections.next().map_or(world.now(), |(at, _)| at));
-        let (began, before) = elections.next().unzip();
-        let (began, end) = (began.unwrap_or(world.began()), until.unwrap_or(world.now()));
-        let left = leader_changes(world).find(|(at, term)| term.is_none() && (began..=end).contains(at));
-        let left = left.map_or(end, |(at, _)| at);
-        // A leader that is cut off takes a while to notice, and commits nothing meanwhile.
-        let notices = world.timing().election_timeout_max() + world.timing().election_timeout_max();
-        let cause = world.interventions().iter().rfind(|one| {
-            (began..=left).contains(&one.at)
-                && left.since(one.at) <= notices
-                && matches!(one.command, Command::Partition(_) | Command::Mute(_) | Command::CrashReplica(_))
-        });
-        Outage {
-            from: if before.is_some() { cause.map_or(left, |one| one.at) } else { began },
-            until,
-            before,
-        }
+        outages.collect()
     }
+}
+
+/// The index of the intervention that ended a leader's term: its own fault, or else the one that took away its quorum.
+fn cause(world: &World, leader: ReplicaId, elected: SimTime, left: SimTime) -> Option<usize> {
+    // A leader that is cut off takes a while to notice, and commits nothing meanwhile.
+    let notices = world.timing().election_timeout_max() + world.timing().election_timeout_max();
+    let all = world.interventions();
+    let recent = all[..all.partition_point(|one| one.at <= left)].iter().enumerate().rev();
+    let recent = recent.take_while(|(_, one)| one.at >= elected && left.since(one.at) <= notices);
+    let suspects = recent.filter_map(|(index, one)| match &one.command {
+        Command::CrashReplica(id) => Some((*id == leader, index)),
+        Command::Partition(side) | Command::Mute(side) => {
+            let replicas = side.iter().filter(|host| matches!(host, Endpoint::Replica(_))).count();
+            let keeps_them_together =
+                replicas == world.replicas().len() && matches!(one.command, Command::Partition(_));
+            (replicas > 0 && !keeps_them_together)
+                .then_some((side.contains(&Endpoint::Replica(leader)), index))
+        }
+        _ => None,
+    });
+    suspects.max().map(|(_, index)| index)
 }
 
 /// The quorum size and the number of voters.

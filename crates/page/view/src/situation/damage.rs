@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_actions::words::units_of;
 use switchyard_model::{JobId, NodeId, SharedSort, SimDuration, SimTime};
-use switchyard_sim::{Interruption, JobState, ResourceTime, StretchKind, World};
+use switchyard_sim::{Event, Interruption, JobState, ResourceTime, StretchKind, World};
 
-use super::{NEWS_LASTS, Nodes};
+use super::{Disruption, NEWS_LASTS, Nodes};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Damage {
@@ -18,6 +18,16 @@ pub(crate) struct Damage {
     /// For each interruption of the run, its unsaved work and time stuck.
     pub lost: Vec<Waste>,
     pub restarts: Vec<Waste>,
+    pub disruptions: Vec<Disruption>,
+    /// By the index of the visitor's command that caused it.
+    pub by_action: BTreeMap<usize, Loss>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Loss {
+    pub hours: f64,
+    /// Whether a job is still stuck, or has yet to pay for its restart.
+    pub is_growing: bool,
 }
 
 /// GPU time that did no lasting work.
@@ -25,7 +35,6 @@ pub(crate) struct Damage {
 pub(crate) struct Waste {
     pub units: u32,
     pub hours: f64,
-    pub until: SimTime,
 }
 
 #[derive(Clone, Debug)]
@@ -39,6 +48,8 @@ pub(crate) struct Victim {
     pub lost_node: NodeId,
     /// GPUs, or CPUs on a cluster without GPUs.
     pub units: u32,
+    /// The time of the visitor's action that interrupted it.
+    pub failed_at: Option<SimTime>,
     pub requeued: Option<SimTime>,
     /// Its time in the queue, and when it is back at work. Both are known once it has been placed again.
     pub waited: SimDuration,
@@ -61,39 +72,59 @@ pub(crate) enum Stage {
 }
 
 impl Damage {
-    pub(super) fn of(world: &World, nodes: &Nodes) -> Self {
-        let (mut damage, mut latest, now) = (Damage::default(), BTreeMap::new(), world.now());
+    pub(super) fn of(world: &World, nodes: &Nodes, disruptions: Vec<Disruption>) -> Self {
+        let (mut damage, mut latest, mut jobs) = (Damage::default(), BTreeMap::new(), BTreeSet::new());
+        let (now, has_restarts) = (world.now(), world.reliability().is_some_and(|it| !it.restart.is_zero()));
         // A model replica has no work to lose.
         for mut one in world.interruptions().filter(|one| !world.is_model_replica(one.job)) {
-            let (units, mut hours) =
-                (units_of(world.fleet(), &one.placement.total()), one.lost.as_hours_f64());
-            damage.lost.push(Waste { units, hours, until: one.ended.unwrap_or(now) });
+            let (units, mut hours) = (units_of(world.fleet(), &one.placement.total()), 0.0);
+            if is_doomed(world, &one) {
+                hours = one.lost.as_hours_f64();
+                damage.lost.push(Waste { units, hours });
+                jobs.insert(one.job);
+            }
             if let Some(restart) = one.restart.as_ref().filter(|restart| !restart.is_empty()) {
-                let until = restart.end.min(now);
-                let reloading = ResourceTime::of(units.into(), until.since(restart.start)).as_hours_f64();
-                damage.restarts.push(Waste { units, hours: reloading, until });
-                hours += reloading;
+                let reloading = ResourceTime::of(units.into(), restart.end.min(now).since(restart.start));
+                damage.restarts.push(Waste { units, hours: reloading.as_hours_f64() });
+                hours += reloading.as_hours_f64();
+            }
+            let culprit = Disruption::behind(&disruptions, &one, now);
+            if let Some(culprit) = culprit {
+                let is_pending =
+                    || world.cluster_state().job(one.job).is_some_and(|job| job.state == JobState::Pending);
+                let awaits_restart =
+                    one.restart.as_ref().map_or_else(is_pending, |restart| now < restart.end);
+                let loss = damage.by_action.entry(culprit.action).or_default();
+                loss.hours += hours;
+                loss.is_growing |= one.ended.is_none() || has_restarts && awaits_restart;
             }
             // Just before a requeue, the healthy nodes have stopped their processes too.
             let among = |silent: &BTreeSet<NodeId>| one.placement.nodes().find(|node| silent.contains(node));
             if one.ended.is_none() {
                 one.node = among(&nodes.down).or_else(|| among(&nodes.cut_off)).unwrap_or(one.node);
             }
-            latest.insert(one.job, (one, units, hours));
+            latest.insert(one.job, (one, units, hours, culprit.map(|culprit| culprit.at)));
         }
-        damage.jobs = latest.len();
-        damage
-            .victims
-            .extend(latest.values().filter_map(|(one, units, hours)| Victim::of(world, one, *units, *hours)));
+        let victims = latest.values().filter_map(|(one, units, hours, failed_at)| {
+            Some(Victim { failed_at: *failed_at, ..Victim::of(world, one, *units, *hours)? })
+        });
+        damage.victims.extend(victims);
         damage.victims.shared_sort_by_key(|victim| Reverse(victim.units));
-        damage
+        Damage { jobs: jobs.len(), disruptions, ..damage }
     }
+}
 
-    /// The GPU-hours that had been wasted by `at`.
-    pub(crate) fn hours_by(&self, at: SimTime) -> f64 {
-        let later = |waste: &Waste| f64::from(waste.units) * waste.until.since(at).as_secs_f64() / 3_600.0;
-        self.lost.iter().chain(&self.restarts).map(|waste| (waste.hours - later(waste)).max(0.0)).sum()
-    }
+/// Whether the attempt can't continue. One whose launch order is only held up by a partition starts late if that heals in time.
+fn is_doomed(world: &World, one: &Interruption<'_>) -> bool {
+    let Some(record) = world.cluster_state().job(one.job).filter(|_| one.ended.is_none()) else {
+        return true;
+    };
+    let mut agents = one.placement.nodes().filter_map(|node| world.agents().get(node.index()));
+    let mut events = world.events().iter().rev().take_while(|event| event.at >= record.started_at);
+    agents.any(|agent| !agent.is_up() || agent.is_fenced() || agent.booted_at() > record.started_at)
+        || events.any(|record| {
+            matches!(record.event, Event::NodeFencedItself { node, .. } if one.placement.share_of(node).is_some())
+        })
 }
 
 impl Waste {
@@ -126,6 +157,7 @@ impl Victim {
             nodes: one.placement.nodes().collect(),
             lost_node: one.node,
             units,
+            failed_at: None,
             requeued: one.ended,
             waited: restart.start.since(one.ended.unwrap_or(now)),
             resumes: restart.end,

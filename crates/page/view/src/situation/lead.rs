@@ -1,4 +1,4 @@
-//! Chooses the fact that matters most. The last action only decides which true fact comes first.
+//! Chooses the fact that matters most: what the last action did, unless something worse is true now.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,6 @@ use switchyard_sim::faults::Phase;
 use switchyard_sim::{Agent, Command, Endpoint, Intervention, Op, World};
 
 use super::{Comparison, Context, Fact, NEWS_LASTS, Situation, Stage, Trouble, Victim, has_new_term};
-use crate::captions::FASTEST_NARRATED;
 use crate::log_conflict::LogConflict;
 use crate::summary::RunSummary;
 
@@ -49,15 +48,23 @@ pub(super) fn choose(world: &World, now: &Situation, context: Context<'_>) -> Op
     if let Some(jobs) = world.eviction_loop() {
         return Some(Fact::EvictionLoop(jobs.to_vec()));
     }
-    let facts = Candidates { world, now, leader };
+    let facts = Candidates { world, now, leader, is_hurried: context.is_hurried };
     let is_news = |action: &&Intervention| {
         let mut failures =
             now.damage.victims.iter().filter_map(|victim| world.node_failure(victim.lost_node));
         world.now().since(action.at) < NEWS_LASTS && failures.all(|failure| failure.since <= action.at)
     };
+    if context.is_hurried {
+        let lasting = action.and_then(|action| facts.standing_fault().or_else(|| facts.setting(action)));
+        return lasting.or(action.map(|_| Fact::Done));
+    }
     match action.filter(is_news) {
-        Some(action) => facts.consequence(action).or_else(|| facts.setting(action)),
-        None => (facts.recovery(SimTime::ZERO).filter(|_| context.speed <= FASTEST_NARRATED))
+        Some(action) => {
+            let news = facts.consequence(action).or_else(|| facts.setting(action));
+            facts.worse_than(news.as_ref(), action.at).or(news)
+        }
+        None => (facts.recovery(SimTime::ZERO))
+            .or_else(|| facts.blackout().filter(|_| action.is_some()))
             .or_else(|| facts.shortfall())
             .or_else(|| facts.setting(action?))
             .or_else(|| facts.standing_fault().filter(|_| action.is_some())),
@@ -70,9 +77,35 @@ struct Candidates<'a> {
     world: &'a World,
     now: &'a Situation,
     leader: ReplicaId,
+    is_hurried: bool,
 }
 
 impl Candidates<'_> {
+    /// What is worse than the news of an action at `since`: most nodes being lost, or jobs that have been stopping since then.
+    fn worse_than(&self, news: Option<&Fact>, since: SimTime) -> Option<Fact> {
+        let stopping = || {
+            let victims = self.now.damage.victims.iter();
+            self.most_urgent(victims.filter(|one| one.stage <= Stage::Requeued && one.since >= since))
+        };
+        self.blackout().or_else(|| match news {
+            Some(Fact::Recovering(..) | Fact::Aborted(..)) => None,
+            Some(Fact::Nodes(Trouble::CutOff)) if self.now.nodes.expiring > 0 => None,
+            // These explain why a job stays stuck, or are over in seconds.
+            Some(Fact::Elected(_)) if self.now.restarted_lease(self.world).is_some() => None,
+            Some(Fact::LogsDiffer | Fact::RepairedLate) => None,
+            Some(Fact::Elected(_)) => stopping(),
+            _ => stopping().or((self.now.nodes.expiring > 0).then_some(Fact::Nodes(Trouble::CutOff))),
+        })
+    }
+
+    /// The state of the nodes, if most of them are down or cut off.
+    fn blackout(&self) -> Option<Fact> {
+        let nodes = &self.now.nodes;
+        let trouble = if nodes.cut_off.len() > nodes.down.len() { Trouble::CutOff } else { Trouble::Down };
+        let is_most = (nodes.down.len() + nodes.cut_off.len()) as u64 > nodes.connected;
+        is_most.then(|| self.nodes(trouble, self.world.now()))?
+    }
+
     fn consequence(&self, &Intervention { at, ref command }: &Intervention) -> Option<Fact> {
         match command {
             Command::CrashNode(_) | Command::FailFeed(_) => self.nodes(Trouble::Down, at),
@@ -130,12 +163,15 @@ impl Candidates<'_> {
     }
 
     fn compared(&self) -> Option<Fact> {
-        self.now.comparison.as_ref().is_some_and(Comparison::shows_a_difference).then_some(Fact::Compared)
+        let differs = self.now.comparison.as_ref().is_some_and(Comparison::shows_a_difference);
+        // It would replace the caption about the action itself within a second.
+        (differs && !self.is_hurried).then_some(Fact::Compared)
     }
 
     fn standing_fault(&self) -> Option<Fact> {
+        let count = |trouble: &Trouble| self.now.nodes.with(*trouble).len();
         let nodes =
-            [Trouble::CutOff, Trouble::Down].into_iter().find(|one| !self.now.nodes.with(*one).is_empty());
+            [Trouble::Down, Trouble::CutOff].into_iter().max_by_key(count).filter(|most| count(most) > 0);
         let other = self.now.faults.iter().rfind(|fault| fault.kind.entry().caption.is_some());
         nodes.map(Fact::Nodes).or_else(|| self.election(SimTime::MAX)).or(other.cloned().map(Fact::Active))
     }
@@ -157,22 +193,28 @@ impl Candidates<'_> {
 
     /// The jobs at the most urgent stage, leaving out those that had recovered before `since`.
     fn recovery(&self, since: SimTime) -> Option<Fact> {
-        let victims =
-            self.now.damage.victims.iter().filter(|one| one.stage < Stage::Resumed || one.since >= since);
+        let victims = self.now.damage.victims.iter();
+        self.most_urgent(victims.filter(|one| one.stage < Stage::Resumed || one.since >= since))
+    }
+
+    fn most_urgent<'v>(&self, victims: impl Iterator<Item = &'v Victim> + Clone) -> Option<Fact> {
         let stage = victims.clone().map(|victim| victim.stage).min()?;
         let victims: Vec<Victim> = victims.filter(|victim| victim.stage == stage).cloned().collect();
-        let is_cause = |trouble: &Trouble| {
-            victims.iter().any(|victim| self.now.nodes.with(*trouble).contains(&victim.lost_node))
+        let count = |trouble: &Trouble| {
+            victims.iter().filter(|victim| self.now.nodes.with(*trouble).contains(&victim.lost_node)).count()
         };
-        let trouble = [Trouble::Down, Trouble::CutOff].into_iter().find(is_cause);
+        let trouble =
+            [Trouble::CutOff, Trouble::Down].into_iter().max_by_key(count).filter(|most| count(most) > 0);
         Some(Fact::Recovering(stage, victims, trouble))
     }
 
     fn after_repair(&self, since: SimTime) -> Option<Fact> {
-        self.recovery(since).map(|fact| match fact {
-            Fact::Recovering(Stage::Stuck, _, Some(_)) | Fact::Recovering(Stage::Reloading, ..) => fact,
-            _ => Fact::RepairedLate,
-        })
+        match self.recovery(since)? {
+            fact @ (Fact::Recovering(Stage::Stuck, _, Some(_)) | Fact::Recovering(Stage::Reloading, ..)) => {
+                Some(fact)
+            }
+            _ => (!self.now.damage.lost.is_empty()).then_some(Fact::RepairedLate),
+        }
     }
 
     fn aborted(&self, part: Part, at: SimTime) -> Option<Fact> {

@@ -3,6 +3,7 @@
 //! The page derives one [`Situation`] per update. The caption, its callouts, the backfill strip, the metrics and the screen reader
 //! all read it, so they can't disagree. It remembers nothing, so it is the same however the run got here.
 
+mod blame;
 mod comparison;
 mod control;
 mod damage;
@@ -10,28 +11,28 @@ mod fact;
 mod lead;
 mod nodes;
 
-use switchyard_actions::baseline::{BaselineView, Load, split_last_act, visitor_acts};
+use switchyard_actions::baseline::{BaselineView, Effect, Load, split_last_act, visitor_acts};
 use switchyard_actions::fault_display;
 use switchyard_actions::switch::UsualLoad;
 pub(crate) use switchyard_cluster3d::queries::{has_new_term, unaccepted};
+use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::faults::Fault;
 use switchyard_sim::{Command, Intervention, Scenario, World};
 
+pub(crate) use self::blame::{Disruption, cut_off};
 pub(crate) use self::comparison::{Comparison, LEAST_HOURS, SETTLING};
-pub(crate) use self::control::{ControlPlane, Outage, majority, status_of};
+pub(crate) use self::control::{ControlPlane, majority, status_of};
 pub(crate) use self::damage::{Damage, Stage, Victim};
 pub(crate) use self::fact::{Fact, Trouble};
 pub(crate) use self::nodes::Nodes;
 use crate::backfill_gap::Gap;
-use crate::changes::Changes;
+use crate::changes::{Changes, Costs};
 use crate::inference::Status;
 use crate::summary::RunSummary;
 
 /// How long the caption keeps reporting an action or a job's recovery.
 const NEWS_LASTS: SimDuration = SimDuration::from_secs(1_800);
-/// Without a comparison, the live charts show this many samples.
-const SAMPLES: usize = 180;
 
 /// What the situation depends on besides the world.
 #[derive(Clone, Copy, Debug)]
@@ -39,10 +40,13 @@ pub struct Context<'a> {
     /// The run's scenario, used to tell the visitor's actions from those that the run had planned.
     pub scenario: &'a Scenario,
     pub baseline: Option<&'a BaselineView>,
+    pub effects: &'a [Effect],
     /// The result of the run that this one repeats.
     pub previous: Option<&'a RunSummary>,
     /// The requested speed, in simulated seconds per second.
     pub speed: f64,
+    /// Whether the run plays too fast for a caption about a passing state to be read.
+    pub is_hurried: bool,
     /// Whether a lab is being played. Its steps make the changes, so they aren't listed as the visitor's.
     pub is_lab: bool,
     pub load: UsualLoad,
@@ -50,7 +54,16 @@ pub struct Context<'a> {
 
 impl<'a> Context<'a> {
     pub const fn of(scenario: &'a Scenario, baseline: Option<&'a BaselineView>) -> Self {
-        Context { scenario, baseline, previous: None, speed: 1.0, is_lab: false, load: UsualLoad::OF_TRACE }
+        Context {
+            scenario,
+            baseline,
+            effects: &[],
+            previous: None,
+            speed: 1.0,
+            is_hurried: false,
+            is_lab: false,
+            load: UsualLoad::OF_TRACE,
+        }
     }
 }
 
@@ -71,6 +84,8 @@ pub struct Situation {
     pub(crate) unaccepted: usize,
     pub(crate) comparison: Option<Comparison>,
     pub(crate) changes: Changes,
+    /// Whether the other run leaves out all of the visitor's changes.
+    pub(crate) compares_all: bool,
     /// The commands of the last action, and whether the visitor gave them.
     pub(crate) action: Vec<Intervention>,
     pub(crate) is_visitors: bool,
@@ -83,26 +98,33 @@ impl Situation {
         let (action, by_visitor) =
             (split_last_act(world.interventions()).1, visitor_acts(world, context.scenario));
         let (control, comparison) = (ControlPlane::of(world), Comparison::of(world, context, &by_visitor));
-        let history =
-            Load::recent(world, if comparison.is_some() { Load::SAMPLES_COMPARED } else { SAMPLES });
+        // An untouched run's charts leave out its first minutes, in which the cluster fills.
+        let untouched = if world.now() < FIRST_MOMENT { SimTime::ZERO } else { FIRST_MOMENT };
+        let history = Load::recent(world, by_visitor.first().map_or(untouched, |first| first.at));
+        let nodes = Nodes::of(world, &control.deciders);
+        let damage = Damage::of(world, &nodes, Disruption::all(world, &control, &by_visitor));
+        let costs = Costs { world, control: &control, damage: &damage, effects: context.effects };
         let changes =
-            if context.is_lab { Changes::default() } else { Changes::of(world, context, &by_visitor) };
+            if context.is_lab { Changes::default() } else { Changes::of(context, &by_visitor, costs) };
         let is_backfill = |one: &&Intervention| matches!(one.command, Command::SetBackfill(_));
         let backfill = action
             .last()
             .filter(is_backfill)
             .or_else(|| by_visitor.iter().rfind(is_backfill).filter(|_| changes.has_strip()));
-        let nodes = Nodes::of(world, &control.deciders);
         let mut situation = Situation {
             control,
             faults: fault_display::shown(world).cloned().collect(),
-            damage: Damage::of(world, &nodes),
+            damage,
             nodes,
             services: Status::of_all(world),
             gap: backfill.and_then(|action| Gap::of(world, action.at)),
             load: history[history.len() - 1],
             history,
             unaccepted: unaccepted(world).count(),
+            compares_all: !context.is_lab
+                && comparison.as_ref().zip(by_visitor.first()).is_some_and(|(comparison, first)| {
+                    !comparison.baseline.swapped && comparison.baseline.since == first.at
+                }),
             comparison,
             changes,
             action: action.to_vec(),
