@@ -131,7 +131,7 @@ impl<'a> Control<'a> {
 
     /// An HTML button that sends `intent`. `about` is its tooltip, and may be empty.
     pub(crate) fn button(self, intent: &Intent, about: &str) -> Element {
-        self.html().sends_explained(intent, about).repeats()
+        self.html().sends_explained(intent, about)
     }
 
     /// Adds the control to a flowing layout.
