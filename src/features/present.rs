@@ -1,4 +1,4 @@
-//! Present: pauses after an action and moves the run from slide to slide, with buttons or a clicker's keys.
+//! Present: stops at the phases of a demonstration, or of an action in a pause, and moves the run from slide to slide, with buttons or a clicker's keys.
 
 use bevy::input::keyboard::{Key, KeyboardInput};
 use bevy::prelude::*;
@@ -261,7 +261,7 @@ fn steer(
     presenter.actions_before = simulation.world().interventions().len();
 }
 
-/// An action starts its slides, and anything else that moves the run ends them.
+/// A demonstration or an action in a pause starts its slides, and anything else that moves the run ends them.
 fn start_or_end_slides(
     mut presenter: ResMut<Presenter>,
     mut simulation: ResMut<Simulation>,
@@ -281,10 +281,11 @@ fn start_or_end_slides(
         };
         !is_there || talk.run != simulation.run_id || actions.len() < presenter.actions_before
     });
+    let wants_slides = presenter.starting.is_some() || !playback.is_playing();
     if has_acted || has_left {
         presenter.end(&mut simulation);
     }
-    if has_acted {
+    if has_acted && wants_slides {
         let undoes = presenter.starting.is_some();
         match Slides::of_last_action(simulation.world(), &simulation.source.scenario, undoes) {
             Some(slides) => presenter.begin(slides, &mut simulation, undoes),

@@ -1,4 +1,4 @@
-//! Present: one large sentence above the scene, and the phases with Back and Next below it.
+//! Present: one large sentence above the scene, and below it the ordinary controls, or the phases with Back and Next.
 
 use egui::{Color32, Context, Sense, WidgetInfo, WidgetType};
 use switchyard_controls::intent::{Intent, PresentIntent, RaftIntent};
@@ -9,10 +9,15 @@ use switchyard_view::present::{DEMONSTRATIONS, PresentView};
 use crate::caption::headline;
 use crate::control::{Control, Look};
 use crate::header::home_link;
-use crate::html::{self, Element, Region, Slot, group, layer, painted_area, room, text, unseen};
+use crate::html::{
+    self, Element, Menu, MenuId, Region, Slot, group, layer, menu_choice, menu_item, painted_area, room,
+    text, unseen,
+};
 use crate::icons::Icon;
+use crate::metrics::metrics;
 use crate::outbox::Outbox;
-use crate::page::{ActionsPlace, Drawn, MIDDLE, PageUi, PageView};
+use crate::page::{ActionsPlace, Drawn, LayoutKind, MIDDLE, MetricsPlace, PageUi, PageView};
+use crate::playback::playback;
 use crate::scene_layout::{StripOptions, controls, strip_ui};
 use crate::slide_figure::figure_ui;
 use crate::ui_colors::UiColors;
@@ -43,12 +48,19 @@ impl PageUi {
                 .show(ctx, "diagram", Slot::Scene, |ui| _ = crate::lab::diagram_ui(ui, diagram, out));
         } else if let PresentView::Slides { figure: Some(figure), .. } = bar {
             panel.show(ctx, "diagram", Slot::Scene, |ui| figure_ui(ui, figure));
+        } else if view.scene.name.is_none() && view.scene.lead.is_none() {
+            metrics_ui(ctx, view, is_narrow, matches!(bar, PresentView::Choice { .. }));
         }
         panel.show(ctx, "actions", Slot::Bottom, |ui| match bar {
             PresentView::Choice { .. } if view.scene.name.is_some() => {
-                html::show(ui, "controls", controls(ctx, &view.scene, place, false, out));
+                html::show(ui, "controls", controls(ctx, &view.scene, place, out));
             }
-            PresentView::Choice { next } => html::show(ui, "demonstrations", demonstrations(*next)),
+            PresentView::Choice { next } => {
+                let kind = if is_narrow { LayoutKind::Phone } else { LayoutKind::Tablet };
+                html::show(ui, "playback", playback(ctx, view, kind));
+                html::show(ui, "controls", controls(ctx, &view.scene, place, out));
+                html::show(ui, "bar end", group("div.bar-end", [demonstrations(ctx, *next)]));
+            }
             PresentView::Slides { phases, current, is_last, .. } => {
                 let back =
                     Control::new("Back", Look::Quiet).button(&Intent::Present(PresentIntent::Back), "");
@@ -57,7 +69,7 @@ impl PageUi {
                 html::show(
                     ui,
                     "phases",
-                    group("div.slide-bar", [phase_buttons(phases, *current), back, next]),
+                    group("div.slide-bar", [phase_buttons(phases, *current), back.repeats(), next.repeats()]),
                 );
             }
         });
@@ -113,16 +125,32 @@ fn breadcrumb(view: &PageView, is_wide: bool) -> Element {
         .set("aria-label", "Breadcrumb")
 }
 
-fn demonstrations(next: usize) -> Element {
-    let demonstrations = DEMONSTRATIONS
-        .iter()
-        .zip(0..)
-        .map(|((name, _), index)| (*name, Intent::Present(PresentIntent::Start(index))));
-    let figure = ("Figure 8", Intent::Raft(RaftIntent::Example("figure-8".to_owned())));
-    let buttons = demonstrations.chain([figure]).enumerate().map(|(index, (name, intent))| {
-        Control::new(name, if index == next { Look::Gold } else { Look::Raised }).button(&intent, "")
-    });
-    group("div.demonstrations", buttons)
+fn metrics_ui(ctx: &Context, view: &PageView, is_narrow: bool, has_changes: bool) {
+    html::arrange(ctx, "data-beside", !is_narrow);
+    let (place, slot) = if is_narrow {
+        (MetricsPlace::Row, Slot::Below)
+    } else {
+        (MetricsPlace::Column { is_large: false }, Slot::Side)
+    };
+    Region::Backdrop
+        .show(ctx, "metrics", slot, |ui| html::show(ui, "metrics", metrics(ui, view, place, has_changes)));
+}
+
+/// The menu marks the one that a clicker would start.
+fn demonstrations(ctx: &Context, next: usize) -> Element {
+    const NAME: &str = "Demos";
+    Menu::new(MenuId::Demonstrations, NAME).opened_by(
+        ctx,
+        Control::new(NAME, Look::Outlined).with_menu().html(),
+        || {
+            let items = DEMONSTRATIONS.iter().enumerate().map(|(index, (name, _))| {
+                menu_choice(name, index == next, &[Intent::Present(PresentIntent::Start(index))])
+            });
+            items
+                .chain([menu_item("Figure 8", &Intent::Raft(RaftIntent::Example("figure-8".to_owned())))])
+                .collect()
+        },
+    )
 }
 
 /// Numbered circles with names.
