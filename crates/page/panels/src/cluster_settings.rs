@@ -1,4 +1,4 @@
-//! The settings behind the cluster's name in the action bar: the scheduler, its policy, time limits and the daemons.
+//! The settings behind the cluster's name in the action bar: the scheduler, its policy, time limits, and any daemons.
 
 use egui::Context;
 use switchyard_actions::operations::RULE;
@@ -28,10 +28,15 @@ pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
         parts.extend(sliders.map(|choice| row(choice.name, stepper(choice, false))));
         let of_side = view.scene.sides.as_ref().and_then(|sides| sides.limits.as_ref());
         parts.extend(scheduler(ctx, &view.bar.policy, of_side.unwrap_or(&view.bar.policy.limits)));
-        parts.extend(daemons(&view.bar.daemons));
+        // They would make the dialog cover the charts, so other runs only have them while one is on.
+        let is_any_on = view.bar.daemons.daemons.iter().any(|(.., mode)| *mode != Mode::Off);
+        if view.scene.has_daemons || is_any_on {
+            parts.extend(daemons(&view.bar.daemons));
+        }
+        let has_menu = view.scene.name.is_none() && view.lab.is_none();
         let can_leave = view.options.controls == Controls::Full && view.lab.is_none();
         let others = [
-            (!is_desktop, "Draw a partition", Intent::TakePen(Some(CutDirection::Both))),
+            (!is_desktop && !has_menu, "Draw a partition", Intent::TakePen(Some(CutDirection::Both))),
             (view.bar.can_check, "Replay check", Intent::ShowReplayCheck(true)),
             (can_leave, "Write a scheduler", Intent::Script(ScriptIntent::Edit)),
             (can_leave, "Build a cluster", Intent::ShowClusterBuilder(true)),
