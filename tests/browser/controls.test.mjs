@@ -89,6 +89,13 @@ test('Tab follows the layout through HTML and painted controls, and the focus fo
   assertNoErrors(visited);
 });
 
+test('About names the version, and what the page is made of', async (t) => {
+  const visited = await visitReady(t, { hash: PAUSED });
+  for (const name of ['Menu', 'About']) await visited.press(name);
+  await visited.untilText(/Switchyard \d+\.\d+\.\d+.*Rust with Bevy.*WebGL2.*Raft/s);
+  assertNoErrors(visited);
+});
+
 test('menus and dialogs work by keyboard, return the focus, and pass axe-core', async (t) => {
   const visited = await visitReady(t, { hash: PAUSED });
   const { page } = visited;

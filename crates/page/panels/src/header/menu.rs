@@ -3,6 +3,8 @@
 use egui::{Context, Theme};
 use switchyard_actions::words::capitalised;
 use switchyard_controls::intent::{Coloring, Intent, LabIntent};
+use switchyard_engine::VERSION;
+use switchyard_view::scenes::Button;
 
 use super::{details_intent, has_details, is_narrow};
 use crate::html::{self, ControlId, Element, Menu, MenuId, group, text};
@@ -17,6 +19,8 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
     if is_narrow(ctx) {
         items.push(item("Learn", &[Intent::Lab(LabIntent::ShowList)]));
         items.extend(has_details(view).then(|| item("Details", &[details_intent(view)])));
+        let has_queue = has_details(view) && view.scene.name.is_none() && view.lab.is_none();
+        items.extend(has_queue.then(|| item(Button::ADD_JOB.name, &[Button::ADD_JOB.intent])));
     }
     // A desktop has them in the action bar, unless a lab has taken their place.
     if has_details(view)
@@ -53,7 +57,16 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
     // A narrow page may be a desktop at high zoom, whose visitor has no other way to turn the shortcuts back on.
     items.push(item("Shortcuts", &[Intent::ToggleHelp]));
     items.extend(view.has_manual.then(|| item("Manual", &[Intent::OpenManual])));
+    items.push(about(ctx));
     Menu::new(MenuId::Main, "Menu").show(ctx, items);
+}
+
+fn about(ctx: &Context) -> Element {
+    const MADE_OF: &str = "Written in Rust with Bevy, and drawn by a small WebGL2 renderer. The control plane runs a real \
+        implementation of Raft, which is tested with randomized fault injection.";
+    let (button, is_open) = text("button.menu", "About").disclosure(ctx, ControlId::About);
+    let lines = is_open.then(|| [text("p", format!("Switchyard {VERSION}")), text("p.muted", MADE_OF)]);
+    group("div.submenu", [button]).with(lines.into_iter().flatten())
 }
 
 fn item(label: &str, intents: &[Intent]) -> Element {
