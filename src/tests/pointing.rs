@@ -9,7 +9,7 @@ use switchyard_model::{JobId, NodeId, RackId};
 use switchyard_sim::JobState;
 use switchyard_view::captions::Shot;
 use switchyard_view::layout::details::{Detail, outlines};
-use switchyard_view::layout::lane::queue_blocks;
+use switchyard_view::layout::lane::{MOST_JOBS, queue_blocks};
 use switchyard_view::scene_state::{Role, SceneState};
 
 use super::{FRAME, TestApp};
@@ -112,7 +112,7 @@ fn the_whole_queue_is_drawn_and_only_backfill_circles_a_few_jobs() {
     skip(&mut app, 900.0);
     assert_eq!(circled(&app), 0);
     let (state, pending) = (app.state(), scene(&app).pending);
-    assert_eq!(queue_blocks(scene(&app)).len(), pending);
+    assert_eq!(queue_blocks(scene(&app)).len(), pending.min(MOST_JOBS));
     let label = format!("+{} more", pending - 12);
     assert!(state["captions"]["labels"].as_array().unwrap().contains(&label.into()), "{}", state["captions"]);
 }

@@ -6,7 +6,7 @@ use switchyard_cluster3d::camera::Projection;
 use switchyard_panels::{Overlay, ScreenLabel};
 use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
 use switchyard_view::layout::control::wire;
-use switchyard_view::layout::labels::{Label, pile_labels};
+use switchyard_view::layout::labels::{Label, pile_label};
 use switchyard_view::layout::pick::Bounds;
 use switchyard_view::scene_notes::SceneNote;
 use switchyard_view::scene_state::{Role, SceneState};
@@ -90,14 +90,9 @@ impl Labeling<'_> {
 
     /// Says how many jobs are in the pile. That is part of the picture, so it comes and goes with the pile.
     pub(super) fn pile(&mut self) -> Placed {
-        let places = pile_labels(self.scene);
-        if places.first().is_none_or(|above| !self.shows(above.at)) {
-            return Vec::new();
-        }
-        let place = |label| {
-            self.on_screen(label).and_then(|label| self.overlay.names(&[label], self.scene.palette).pop())
-        };
-        places.iter().find_map(place).into_iter().collect()
+        let label = pile_label(self.scene).filter(|label| self.shows(label.at));
+        let label = label.and_then(|label| self.on_screen(&label));
+        self.overlay.names(label.as_slice(), self.scene.palette)
     }
 
     pub(super) fn names(&mut self, labels: &[Label]) -> Placed {

@@ -17,7 +17,7 @@ fn hidden_items_are_counted() {
     let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
     let drawn =
         labels(&scene).iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
-    assert_eq!(pile_labels(&scene)[0].text, format!("+{} more", 369 - drawn));
+    assert_eq!(pile_label(&scene).map(|label| label.text), Some(format!("+{} more", 369 - drawn)));
 }
 
 #[test]

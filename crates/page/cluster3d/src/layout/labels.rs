@@ -407,16 +407,16 @@ pub fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
     }
 }
 
-/// The number of jobs in the pile, at each of its possible places: above the pile, or else beyond its far end.
-pub fn pile_labels(scene: &SceneState) -> Vec<Label> {
+/// The number of jobs in the pile, just above it. A small scene has more room beside it.
+pub fn pile_label(scene: &SceneState) -> Option<Label> {
     let (lane, cubes) = (Lane::of(scene), pile_blocks(scene));
-    let Some(first) = cubes.first() else { return Vec::new() };
+    let first = cubes.first()?;
     let last = cubes.iter().map(|cube| cube.along).fold(0.0, f32::max);
     let top = |cube: &Block| cube.pose.world(Vec3::Y * cube.size.y).y;
     let above =
         lane.pose(first.along.midpoint(last)).at.with_y(0.03 + cubes.iter().map(top).fold(0.0, f32::max));
     let text = format!("+{} more", grouped((scene.pending.max(scene.queue.len()) - lane.places) as u64));
-    [above, lane.pose(last + 0.42).world(Vec3::Y * 0.12)]
-        .map(|at| Label::new(at, &text, LabelKind::More))
-        .into()
+    let at =
+        if scene.staging.has_large_queue { lane.pose(last + 0.55).world(Vec3::Y * -0.05) } else { above };
+    Some(Label::new(at, text, LabelKind::More))
 }

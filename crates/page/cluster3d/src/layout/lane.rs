@@ -35,11 +35,12 @@ pub const MOST_GPUS: u32 = 64;
 const CUBE_PITCH: f32 = 0.15;
 const CUBE: f32 = 0.135;
 /// The pile's first layer is this many cubes wide and high. Each layer in front of it is one narrower and one lower.
+/// A higher pile would leave no room for its label in front of the replicas.
 const PILE_WIDTH: usize = 8;
-const PILE_HEIGHT: usize = 4;
+const PILE_HEIGHT: usize = 3;
 /// The most jobs that have a pallet, and the most that are drawn at all.
 pub const MOST_PALLETS: usize = 12;
-pub const MOST_JOBS: usize = MOST_PALLETS + 60;
+pub const MOST_JOBS: usize = MOST_PALLETS + 40;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lane {

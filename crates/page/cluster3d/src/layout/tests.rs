@@ -102,7 +102,7 @@ fn a_longer_queue_never_looks_shorter_whatever_the_sizes_of_its_jobs() {
             assert!(end <= lane::Lane::of(&scene).length);
             end
         };
-        for count in 0..60 {
+        for count in 0..48 {
             assert!(reach(count, 8, 8) <= reach(count + 1, 1, 1) + 1e-4, "{count}");
         }
     }

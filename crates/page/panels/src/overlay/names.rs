@@ -161,6 +161,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
             | LabelKind::Majority
             | LabelKind::Minority
             | LabelKind::Circled
+            | LabelKind::More
     );
     (is_attached || !overlay.subjects.iter().any(|subject| subject.intersects(rect))).then_some(Placed {
         kind,
