@@ -10,7 +10,7 @@ use switchyard_sim::JobState;
 use switchyard_view::captions::Shot;
 use switchyard_view::layout::details::{Detail, outlines};
 use switchyard_view::layout::lane::{MOST_JOBS, queue_blocks};
-use switchyard_view::scene_state::{Role, SceneState};
+use switchyard_view::scene_state::{Node, Role, SceneState};
 
 use super::{FRAME, TestApp};
 use crate::state::messages::Clicked;
@@ -72,8 +72,7 @@ fn a_selection_ends_when_it_is_acted_on() {
 #[test]
 fn a_selection_ends_with_its_job_but_a_finished_job_can_be_selected() {
     let mut app = TestApp::paused();
-    let jobs =
-        Vec::from_iter(scene(&app).racks.iter().flat_map(|rack| &rack.nodes).flat_map(|node| node.runs()));
+    let jobs = Vec::from_iter(scene(&app).racks.iter().flat_map(|rack| &rack.nodes).flat_map(Node::runs));
     let limit = |job: &JobId| app.simulation().world().job(*job).unwrap().spec.limit;
     let job = jobs.iter().map(|run| run.job).min_by_key(limit).unwrap();
     let secs = limit(&job).as_secs_f64() + 60.0;
