@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::baseline::{
-    BaselineView, Difference, Reference, Replayer, Reply, Request, run_names,
+    BaselineView, Difference, Effect, Reference, Replayer, Reply, Request, run_names,
 };
 use switchyard_actions::switch::UsualLoad;
 use switchyard_model::Price;
@@ -39,6 +39,7 @@ pub(crate) struct Baseline {
     views: Vec<BaselineView>,
     /// The comparison that the page shows.
     reference: Reference,
+    effects: Vec<Effect>,
     progress: Option<u8>,
     /// The price that `views` show.
     price: Option<Price>,
@@ -56,6 +57,11 @@ impl Baseline {
             Some(first) if first.swapped => std::slice::from_ref(first),
             _ => &self.views,
         }
+    }
+
+    /// What single changes have cost. Those of earlier actions stay until the worker replies, so that they don't blink.
+    pub(crate) fn effects(&self) -> &[Effect] {
+        &self.effects
     }
 
     fn describe(&mut self, simulation: &Simulation, differences: Vec<Arc<Difference>>, swapped: bool) {
@@ -100,11 +106,7 @@ impl Baseline {
             self.acts.clone_from(&wanted.acts);
             (self.views, self.progress) = (Vec::new(), None);
             // A lab's text is about the step that was just taken.
-            self.reference = if is_lab {
-                Reference::LastChange
-            } else {
-                Reference::after(simulation.world().fleet(), &self.acts)
-            };
+            self.reference = if is_lab { Reference::LastChange } else { Reference::AllChanges };
         }
         if self.closed.starts_with(&self.acts) && self.asked.is_none() {
             return Ok(false);
@@ -114,9 +116,9 @@ impl Baseline {
         let replied = reply.is_some();
         let answered = self.asked.take_if(|_| replied).filter(|asked| asked.acts == self.acts);
         match reply.zip(answered) {
-            Some((Reply::Done { last, all }, _)) => {
+            Some((Reply::Done { last, all, effects }, _)) => {
                 self.describe(simulation, [last].into_iter().chain(all).map(Arc::from).collect(), swapped);
-                self.progress = None;
+                (self.effects, self.progress) = (effects, None);
             }
             // Keep the same target time, or a worker that is slower than the scene would never catch up.
             Some((Reply::Progress(percent), asked)) => {

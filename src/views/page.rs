@@ -126,9 +126,11 @@ impl PageSources<'_> {
     fn pace(&self) -> Pace {
         let playback = &self.simulation.playback;
         // A pause in slow motion keeps that speed on show, and with it the milliseconds.
-        let speed =
+        let allowed =
             if playback.is_playing() || playback.pace() < 1.0 { playback.pace() } else { playback.speed() };
-        Pace { playing: playback.is_playing(), speed, reached: playback.reached() }
+        // Until the visitor chooses a speed, a scene may hurry through a long failure.
+        let speed = playback.speed().max(allowed);
+        Pace { playing: playback.is_playing(), speed, allowed, reached: playback.reached() }
     }
 
     /// Builds the costly views. `update_live_parts` fills in the rest.
@@ -167,6 +169,7 @@ impl PageSources<'_> {
                 ..LedgerView::of(world)
             }),
             hidden_tabs: switchyard_panels::hidden_tabs(world),
+            is_framed: browser.surroundings().framed,
             has_manual: browser.has_manual(),
             has_essay: browser.has_essay(),
             timeline: match scene_view.strip.as_ref().and_then(|strip| strip.period) {
@@ -245,8 +248,7 @@ impl PageSources<'_> {
     /// Updates what is cheap enough to follow in every frame.
     fn update_live_parts(&self, view: &mut PageView) {
         let PageSources { simulation, baseline, labs, presenter, details, .. } = self;
-        let Observed { story, scene: scene_view, .. } = &*self.observed;
-        let world = simulation.world();
+        let (world, scene_view) = (simulation.world(), &self.observed.scene);
         let is_in_files = simulation.imports.import.view().is_some();
         view.loading = simulation
             .imports
@@ -269,7 +271,6 @@ impl PageSources<'_> {
         view.scene.controls.clone_from(&scene_view.controls);
         view.choose_gold(self.captions.shown());
         view.baseline_progress = baseline.progress();
-        view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
         if view.lab.as_ref() != labs.view() {
             view.lab = labs.view().cloned();
         }

@@ -28,16 +28,12 @@ pub(crate) fn action_bar_ui(
         None if let Some(ScenePanel::Forecast(forecast)) = &view.scene.panel => {
             html::show(ui, "controls", crate::forecast::controls(ctx, forecast, layout, out));
         }
-        _ => {
-            let has_add_job =
-                layout.kind == LayoutKind::Phone && view.lab.is_none() && view.scene.name.is_none();
-            html::show(ui, "controls", controls(ctx, &view.scene, layout.actions, has_add_job, out));
-        }
+        _ => html::show(ui, "controls", controls(ctx, &view.scene, layout.actions, out)),
     };
     match &view.lab {
         Some(lab) if lab.hides_playback() => html::show(ui, "tools", tools(lab)),
         _ if view.shows_attempts() => html::show(ui, "playback", text("div", "")),
-        _ => html::show(ui, "playback", playback(ctx, view, layout.kind, out)),
+        _ => html::show(ui, "playback", playback(ctx, view, layout.kind)),
     }
     show_actions(out);
     if layout.actions != ActionsPlace::BesidePlayback {
@@ -48,13 +44,16 @@ pub(crate) fn action_bar_ui(
 
 fn end(ctx: &Context, view: &PageView, kind: LayoutKind, around: Surroundings) -> Vec<Element> {
     Vec::from_iter(match &view.lab {
-        _ if around.controls == Controls::Minimal => return enlarge_buttons(around.full_screen),
+        _ if around.controls == Controls::Minimal => {
+            let changes = view.is_plain_embed().then(|| crate::changes::menu_button(ctx, view)).flatten();
+            return changes.into_iter().chain([enlarge_button(around.full_screen)]).collect();
+        }
         Some(lab) => Some(exit(lab, kind == LayoutKind::Desktop)),
         None if kind == LayoutKind::Desktop => Some(match &view.scene.size {
             Some(menu) => menu_button(ctx, MenuId::ClusterSize, menu, Look::Quiet),
             None => {
                 let name = format!("Cluster: {}", view.bar.cluster);
-                let about = "Choose the scheduler and its policy, and set up the daemons";
+                let about = "Choose the scheduler, its policy and the time limits";
                 let control = Control::new(&name, Look::Quiet).label(&view.bar.cluster).with_menu();
                 control.button(&Intent::ShowPolicies(true), about)
             }
@@ -66,15 +65,12 @@ fn end(ctx: &Context, view: &PageView, kind: LayoutKind, around: Surroundings) -
     })
 }
 
-/// The buttons that enlarge an embed, which `web/shell/guest.mjs` acts on. `full_screen` is `None` if the host doesn't allow it.
-fn enlarge_buttons(full_screen: Option<bool>) -> Vec<Element> {
-    let screen = full_screen.map(|is_full| match is_full {
-        true => ("Exit full screen", Icon::Close, "data-toggles-full-screen"),
-        false => ("Full screen", Icon::Expand, "data-toggles-full-screen"),
-    });
-    let buttons = screen.into_iter().chain([("Open in a new tab", Icon::NewTab, "data-opens-full-page")]);
-    let button = |(name, icon, attribute)| {
-        Control::icon_only(name, icon, Look::Quiet).html().set("title", name).set(attribute, "")
+/// The button that enlarges an embed, which `web/shell/guest.mjs` acts on. `full_screen` is `None` if the host doesn't allow that.
+fn enlarge_button(full_screen: Option<bool>) -> Element {
+    let (name, icon, attribute) = match full_screen {
+        Some(true) => ("Exit full screen", Icon::Close, "data-toggles-full-screen"),
+        Some(false) => ("Full screen", Icon::Expand, "data-toggles-full-screen"),
+        None => ("Open in a new tab", Icon::NewTab, "data-opens-full-page"),
     };
-    buttons.map(button).collect()
+    Control::icon_only(name, icon, Look::Quiet).html().set("title", name).set(attribute, "")
 }

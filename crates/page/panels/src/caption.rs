@@ -2,11 +2,13 @@
 
 use egui::{Context, Id, Ui};
 use switchyard_controls::intent::Intent;
-use switchyard_view::captions::{Caption, Topic};
+use switchyard_view::captions::{Caption, LabLink, Topic};
 use switchyard_view::embed::Controls;
 
+use crate::changes::comparison_items;
 use crate::html::{self, Element, Menu, MenuId, group, text};
 use crate::icons::Icon;
+use crate::metrics::lab_link;
 use crate::page::PageView;
 
 const ABOUT: &str = "About this model";
@@ -29,9 +31,18 @@ fn has_about(view: &PageView, caption: &Caption) -> bool {
         && caption.topic.follows_run()
 }
 
-fn about_button(ctx: &Context, about: &str) -> Element {
+/// The button whose card has the scene's note, the charts' key and the link to the lab.
+fn about_button(ctx: &Context, view: &PageView, lab: Option<LabLink>) -> Element {
     let button = group("button.about", [Icon::Info.html()]).set("aria-label", ABOUT).set("title", ABOUT);
-    Menu::card(MenuId::About, ABOUT).opened_by(ctx, button, || vec![text("h3", ABOUT), text("p", about)])
+    Menu::card(MenuId::About, ABOUT).opened_by(ctx, button, || {
+        let mut parts = vec![text("h3", ABOUT), text("p", &view.scene.about)];
+        if let Some(legend) = &view.metrics.legend {
+            let choices = group("div.inline", comparison_items(view));
+            parts.extend([text("h3", "The charts"), text("p", legend), choices]);
+        }
+        parts.extend(lab.map(lab_link));
+        parts
+    })
 }
 
 /// A headline. A sentence that is too long for one gets a smaller style.
@@ -51,15 +62,20 @@ pub(crate) fn caption_ui(ui: &Ui, view: &PageView, caption: &Caption) {
         let button = button.sends(&offer.intent).set("data-key", &offer.label);
         if offer.intent == Intent::Undo { button.repeats() } else { button }
     });
+    let has_about = has_about(view, caption);
     let has_way_out = caption.offers.iter().any(|offer| offer.intent == Intent::OpenNode(None));
     let zoom_out = (offers_zoom_out(view) && !has_way_out)
         .then(|| text("button", "Zoom out").sends_all(&[Intent::Select(None), Intent::Home]));
-    let offers = group("div.offers", zoom_out).with(buttons).with(caption.lab.map(|lab| {
-        text("a", "Try the lab").set("title", format!("{}: {}", lab.title, lab.question)).lab_link(lab.name)
-    }));
+    let offers = group("div.offers", zoom_out).with(buttons).with(
+        caption.lab.filter(|_| !has_about && view.scene.lead.is_none()).map(|lab| {
+            text("a", "Try the lab")
+                .set("title", format!("{}: {}", lab.title, lab.question))
+                .lab_link(lab.name)
+        }),
+    );
     let heading = headline(&caption.title).set_some("data-goal-met", caption.goal_met);
     let title = group("div.title", (!caption.title.is_empty()).then_some(heading));
-    let about = has_about(view, caption).then(|| about_button(ui.ctx(), &view.scene.about));
+    let about = has_about.then(|| about_button(ui.ctx(), view, caption.lab));
     let body = group("div.body", [text("p", &caption.body)]).with(about).with([offers]);
     let mut content = group("div.caption", [title, body]).set("data-in-lab", view.lab.is_some());
     if caption.topic != Topic::Headline {

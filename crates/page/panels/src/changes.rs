@@ -1,21 +1,23 @@
-//! Your changes, as a list beside the scene or as a menu, and the charts' key, which chooses the run to compare with.
+//! Your changes with their costs, as a list beside the scene or as a menu, and the choice of the run to compare with.
 
 use egui::Context;
 use switchyard_actions::baseline::Reference;
+use switchyard_actions::words::counted;
 use switchyard_controls::intent::Intent;
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::changes::{Change, Changes};
 use switchyard_view::scenes::SceneControl;
 
 use crate::control::{Control, Look};
-use crate::html::{Element, Menu, MenuId, group, icon, menu_choice, menu_item, path, text};
-use crate::icons::{Icon, mark_icon};
+use crate::html::{Element, Menu, MenuId, group, menu_choice, menu_item, text, unseen};
+use crate::icons::mark_icon;
+use crate::numbers::tone_color;
 use crate::page::PageView;
 use crate::tab::TabView;
 use crate::ui_colors::UiColors;
 
-/// A longer list continues in the menu.
-const MOST_ROWS: usize = 4;
+/// The list has room for two rows, and for one more from each of these page heights on. The rest are in a menu.
+const ROW_HEIGHTS: [f32; 2] = [690.0, 800.0];
 
 impl PageView {
     /// Leaves one control gold. Details and the caption come first, then the scene's controls, and then Repair all.
@@ -35,33 +37,47 @@ impl PageView {
     }
 }
 
-pub(crate) fn list(ctx: &Context, changes: &Changes) -> Option<Element> {
-    if !changes.can_undo {
-        return None;
-    }
-    let (shown, more) = changes.rows.split_at(changes.rows.len().min(MOST_ROWS));
+const fn heading(view: &PageView) -> &'static str {
+    if view.is_framed { "Changes" } else { "Your changes" }
+}
+
+/// The list is always as high as when it is full, so that the charts above it stay still.
+pub(crate) fn list(ctx: &Context, view: &PageView) -> Element {
+    let changes = &view.metrics.changes;
+    let most = 2 + ROW_HEIGHTS.partition_point(|height| *height <= ctx.content_rect().height());
+    let (shown, more) = changes.rows.split_at(changes.rows.len().min(most));
     let more = (!more.is_empty()).then(|| {
         let button = Control::new(&format!("{} more", more.len()), Look::Quiet).with_menu().html();
         Menu::new(MenuId::MoreChanges, "More changes").opened_by(ctx, button, || rows(ctx, more))
     });
-    let none = shown.is_empty().then(|| text("p.change-row", "None are still in effect."));
-    let heading = group("div.heading", [text("p", "Your changes")]).with(more);
-    let parts = [heading, group("div.rows", rows(ctx, shown)).with(none), buttons(changes)];
-    Some(group("div.changes", parts).set("data-key", "changes"))
+    let none =
+        if changes.can_undo { "None are still in effect." } else { "Each one is listed here with its cost." };
+    let heading = group("div.heading", [text("p", heading(view))]).with(more);
+    let rows = group("div.rows", rows(ctx, shown)).with(shown.is_empty().then(|| text("p.muted", none)));
+    let parts = [heading, rows].into_iter().chain(changes.can_undo.then(|| buttons(changes)));
+    group("div.changes", parts).set("--rows", most).set("data-key", "changes")
 }
 
-/// The button that opens the list as a menu. That menu also stands in for the charts' key.
+/// The newest change and its cost, for a page whose list is in a menu. It keeps its room while it is empty.
+pub(crate) fn latest(ctx: &Context, changes: &Changes) -> Element {
+    let parts = changes.rows.first().into_iter().flat_map(|change| {
+        let mark = mark_icon(change.mark, UiColors::of_context(ctx));
+        [mark, text("span", &change.label), unseen(": ")].into_iter().chain(cost(change))
+    });
+    group("p.latest-change", parts).set("data-key", "latest change")
+}
+
+fn cost(change: &Change) -> Option<Element> {
+    change.cost.as_ref().map(|cost| text("span.change-cost", &cost.text).set("--tone", tone_color(cost.tone)))
+}
+
+/// The button that opens the list as a menu, together with the choice of runs.
 pub(crate) fn menu_button(ctx: &Context, view: &PageView) -> Option<Element> {
     let changes = &view.metrics.changes;
-    if !changes.can_undo && view.baseline.is_none() {
-        // A scene with its own panel or table keeps its changes there.
-        return (view.scene.panel.is_none() && view.scene.table.is_none())
-            .then(|| text("p.no-changes", "No changes yet"));
-    }
-    let label = if changes.can_undo {
-        format!("Your changes ({})", changes.rows.len())
-    } else {
-        "Comparison".to_owned()
+    let label = match view.baseline {
+        _ if changes.can_undo => counted(changes.rows.len() as u64, "change"),
+        Some(_) => "Comparison".to_owned(),
+        None => return None,
     };
     let look = if changes.is_main { Look::Gold } else { Look::Plain };
     let items = || {
@@ -72,7 +88,7 @@ pub(crate) fn menu_button(ctx: &Context, view: &PageView) -> Option<Element> {
         items
     };
     let button = Control::new(&label, look).with_menu().html();
-    Some(Menu::new(MenuId::Changes, "Your changes").opened_by(ctx, button, items))
+    Some(Menu::new(MenuId::Changes, heading(view)).opened_by(ctx, button, items))
 }
 
 fn rows(ctx: &Context, changes: &[Change]) -> Vec<Element> {
@@ -88,7 +104,9 @@ fn rows(ctx: &Context, changes: &[Change]) -> Vec<Element> {
             let name = format!("{verb}: {}", change.label);
             Control::new(&name, Look::Plain).label(verb).html().sends(intent).closes_menu()
         });
-        group("div.change-row", [mark_icon(change.mark, UiColors::of_context(ctx)), label]).with(remedy)
+        group("div.change-row", [mark_icon(change.mark, UiColors::of_context(ctx)), label])
+            .with(remedy.or_else(|| change.is_repaired.then(|| text("span.repaired", "Repaired"))))
+            .with(cost(change))
     };
     changes.iter().map(row).collect()
 }
@@ -104,20 +122,7 @@ fn buttons(changes: &Changes) -> Element {
     group("div.change-buttons", buttons).repeats()
 }
 
-/// Says what the dashed lines are, and opens the choice of runs.
-pub(crate) fn key(ctx: &Context, view: &PageView) -> Option<Element> {
-    let progress = view.baseline_progress.map(|percent| format!("Computing the comparison: {percent}%"));
-    let legend = view.metrics.legend.as_ref().or(progress.as_ref())?;
-    let dashes = icon([path("M0 7h4m3 0h4m3 0h4")]);
-    let button = group(
-        "button.control.quiet.chart-key",
-        [dashes, text("span", legend), Icon::Down.html().set("data-arrow", "")],
-    );
-    let button = button.set("title", "Choose the run that the page compares with");
-    Some(Menu::new(MenuId::Comparison, "Comparison").opened_by(ctx, button, || comparison_items(view)))
-}
-
-fn comparison_items(view: &PageView) -> Vec<Element> {
+pub(crate) fn comparison_items(view: &PageView) -> Vec<Element> {
     let (names, mut items) = (&view.metrics.references, Vec::new());
     if let Some(baseline) = &view.baseline {
         for (name, reference) in names.iter().zip(Reference::ALL).filter(|_| names.len() > 1) {

@@ -1,9 +1,7 @@
 //! The small charts of the metrics.
 
-use egui::{Align2, Rect, Ui, Vec2, pos2, vec2};
-use switchyard_drawing::{Area, Axis, Canvas, Color, Dots, Line, LineChart, Plot};
-use switchyard_view::captions::Tone;
-use switchyard_view::cost::CostChart;
+use egui::{Align2, Rect, Stroke, Ui, Vec2, pos2, vec2};
+use switchyard_drawing::{Axis, Plot};
 use switchyard_view::metrics::Sparkline;
 
 use crate::drawing;
@@ -12,80 +10,51 @@ use crate::icons::paint_mark;
 use crate::ui_colors::UiColors;
 use crate::widgets::paint_label;
 
-/// The room to the right of a sparkline, for the labels of its axis.
-const AXIS: f32 = 42.0;
-
-fn unit_plot(ui: &Ui, rect: Rect) -> (Canvas, Plot) {
-    let axis = Axis::linear(0.0, 1.0, Vec::new());
-    (drawing::canvas(ui, rect.expand(2.0 * AXIS)), Plot::new(rect.into(), axis.clone(), axis))
-}
+/// The room around a sparkline for the width of its lines and its last dot.
+const MARGIN: f32 = 6.0;
+/// A lower chart has no labels.
+const LABELED_FROM: f32 = 70.0;
+const MARK: f32 = 9.0;
 
 pub(crate) fn time_axis(begin: &str) -> Element {
     group("div.time-axis", [text("span", begin), text("span", "now")]).set("aria-hidden", true)
 }
 
 fn paint_sparkline(ui: &Ui, rect: Rect, line: &Sparkline) {
-    let (mut canvas, plot) = unit_plot(ui, rect);
-    line.drawing().draw(&mut canvas, &plot);
+    let (mut canvas, axis) = (drawing::canvas(ui, rect.expand(MARGIN)), Axis::linear(0.0, 1.0, Vec::new()));
+    line.drawing().draw(&mut canvas, &Plot::new(rect.into(), axis.clone(), axis));
     drawing::paint(ui, canvas);
 }
 
-/// A sparkline without labels.
+/// A sparkline by itself.
 pub(crate) fn sparkline(ui: &Ui, room: &str, line: &Sparkline) -> Element {
     painting(ui, room, |_, rect| paint_sparkline(ui, rect, line))
 }
 
-/// A sparkline with its labels and marks, if it is high enough for them.
-pub(crate) fn labeled_sparkline(ui: &Ui, room: &str, line: &Sparkline) -> Element {
-    painting(ui, room, |_, mut rect| {
+/// A sparkline between the two ends of its axis, with the marks of the actions, and with labels if it is high enough.
+pub(crate) fn framed_sparkline(ui: &Ui, room: &str, line: &Sparkline) -> Element {
+    painting(ui, room, |_, rect| {
         let Some([low, high, _]) = &line.labels else { return };
-        rect.max.x -= AXIS;
-        paint_sparkline(ui, rect, line);
-        if rect.height() < 30.0 {
-            return;
+        let colors = UiColors::of(ui);
+        for y in [rect.top(), rect.bottom()] {
+            ui.painter().hline(rect.x_range(), y, Stroke::new(1.0, colors.line));
         }
-        paint_label(ui, rect.right_top() + vec2(AXIS, 4.0), Align2::RIGHT_CENTER, high);
-        paint_label(ui, rect.right_bottom() + vec2(AXIS, -5.0), Align2::RIGHT_CENTER, low);
+        let mut marks_from = rect.left();
+        if rect.height() >= LABELED_FROM {
+            // This leaves room for the line of a full cluster.
+            paint_label(ui, rect.left_top() + vec2(0.0, 5.0), Align2::LEFT_TOP, high);
+            paint_label(ui, rect.left_bottom(), Align2::LEFT_BOTTOM, low);
+            marks_from += 9.0 * low.len() as f32 + MARK;
+        }
+        paint_sparkline(ui, rect, line);
         // The marks are newest first, so of two that would overlap, the later one is drawn.
         let mut free_until = f32::MAX;
         for &(share, mark) in &line.marks {
-            let center = pos2(egui::lerp(rect.x_range(), share), rect.bottom() - 7.0);
+            let center = pos2(egui::lerp(rect.x_range(), share).max(marks_from), rect.bottom() - 7.0);
             if center.x <= free_until {
-                paint_mark(
-                    ui.painter(),
-                    Rect::from_center_size(center, Vec2::splat(9.0)),
-                    mark,
-                    UiColors::of(ui),
-                );
-                free_until = center.x - 9.0;
+                paint_mark(ui.painter(), Rect::from_center_size(center, Vec2::splat(MARK)), mark, colors);
+                free_until = center.x - MARK;
             }
         }
     })
-}
-
-pub(crate) fn cost_chart(ui: &Ui, chart: &CostChart, tone: Tone) -> Element {
-    match chart {
-        CostChart::Total { points, begin } => {
-            let plot = painting(ui, "cost chart", |_, rect| {
-                let (mut canvas, plot) = unit_plot(ui, rect);
-                let color = match tone {
-                    Tone::Plain | Tone::Info => Color::Ink,
-                    Tone::Good => Color::Good,
-                    Tone::Bad => Color::Failed,
-                };
-                let line = Line { dots: Dots::Last, ..Line::new("", color, points.clone()) };
-                LineChart { areas: vec![Area::under(points, color, 0.14)], lines: vec![line] }
-                    .draw(&mut canvas, &plot);
-                drawing::paint(ui, canvas);
-            });
-            group("div.cost-chart", [plot, time_axis(begin)])
-        }
-        CostChart::Outage { before, after } => {
-            let term = |leader: &Option<char>, verb| {
-                text("span", leader.map_or(String::new(), |leader| format!("{leader} {verb}")))
-            };
-            let parts = [term(before, "led"), text("span", "no commits"), term(after, "leads")];
-            group("div.cost-chart.leaders", parts).set("aria-hidden", true)
-        }
-    }
 }

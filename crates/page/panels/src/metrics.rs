@@ -9,7 +9,7 @@ use switchyard_view::metrics::MetricsView;
 
 use crate::changes;
 use crate::html::{Element, group, room, text, unseen};
-use crate::metric_charts::{labeled_sparkline, sparkline, time_axis};
+use crate::metric_charts::{framed_sparkline, time_axis};
 use crate::numbers::{cost, figure, metric};
 use crate::page::{MetricsPlace, PageView};
 use crate::widgets::paint_card;
@@ -19,46 +19,50 @@ pub(crate) fn metrics(ui: &Ui, page: &PageView, place: MetricsPlace, has_changes
         return row(ui, page, place == MetricsPlace::Card, has_changes);
     };
     let (ctx, view) = (ui.ctx(), &page.metrics);
-    let first = leading_cost(view).map(|number| cost(ui, number, number.about));
-    let column =
-        group("div.metrics.column", first.or_else(|| view.down.map(nodes_down))).with(charts(ui, view));
-    let is_compared = view.changes.can_undo || view.legend.is_some();
-    if !is_large {
-        return column.with((is_compared && has_changes).then(|| changes::menu_button(ctx, page)).flatten());
+    let third =
+        third_number(view).map(|number| cost(number, number.about)).or_else(|| view.down.map(nodes_down));
+    let progress =
+        page.baseline_progress.map(|percent| text("p", format!("Computing the comparison: {percent}%")));
+    let column = group("div.metrics.column", charts(ui, view)).with(third).with(progress);
+    let column = column.set_some("data-large", is_large.then_some(""));
+    if is_large && has_changes && page.lab.is_none() {
+        return column.with([changes::list(ctx, page)]);
     }
-    // The key keeps its room while the other run is computed, so that the charts don't jump.
     column
-        .set("data-large", "")
-        .with(is_compared.then(|| group("div.key-room", changes::key(ctx, page)).set("data-key", "key")))
-        .with(view.lab.map(lab_link))
-        .with(changes::list(ctx, &view.changes))
+        .with(view.changes.can_undo.then(|| changes::latest(ctx, &view.changes)))
+        .with(has_changes.then(|| changes::menu_button(ctx, page)).flatten())
 }
 
-/// The number that comes before the two charts, if there is one.
-fn leading_cost(view: &MetricsView) -> Option<&Cost> {
-    view.cost.as_ref().filter(|_| view.is_about_fault).or(view.model_replicas.as_ref())
+/// The number that follows the two charts. The cost of the visitor's own fault is listed with that change instead.
+fn third_number(view: &MetricsView) -> Option<&Cost> {
+    let cost = view.cost.as_ref().filter(|_| view.is_about_fault && !view.changes.can_undo);
+    cost.or(view.model_replicas.as_ref())
 }
 
 fn row(ui: &Ui, page: &PageView, is_card: bool, has_changes: bool) -> Element {
-    let view = &page.metrics;
-    if let Some(card) = room(ui.ctx(), "metrics row").filter(|_| is_card) {
+    let (ctx, view) = (ui.ctx(), &page.metrics);
+    if let Some(card) = room(ctx, "metrics row").filter(|_| is_card) {
         paint_card(ui, card);
     }
-    let first = page.scene.lead.as_ref().map(|lead| &lead.number).or(leading_cost(view)).filter(|_| is_card);
+    let third = page.scene.lead.as_ref().map(|lead| &lead.number).or(third_number(view)).filter(|_| is_card);
     let both = [("pending chart", &view.pending), ("utilization chart", &view.utilization)];
-    let changes = has_changes.then(|| group("div.row-end", changes::menu_button(ui.ctx(), page)));
-    group("div.metrics.row", first.map(|number| cost(ui, number, number.about)))
-        .with(both.map(|(name, one)| metric(one, &view.other, sparkline(ui, name, &one.sparkline))))
-        .with(changes.map(|end| end.set("data-key", "changes")))
-        .set("data-card", is_card)
-        .reported_as("metrics row")
+    let changes = has_changes.then(|| group("div.row-end", changes::menu_button(ctx, page)));
+    let has_latest = page.lab.is_none() && page.scene.lead.is_none() && page.tab.is_none();
+    group(
+        "div.metrics.row",
+        both.map(|(name, one)| metric(one, &view.other, framed_sparkline(ui, name, &one.sparkline))),
+    )
+    .with(third.map(|number| cost(number, number.about)))
+    .with(changes.map(|end| end.set("data-key", "changes")))
+    .with(has_latest.then(|| changes::latest(ctx, &view.changes)))
+    .set("data-card", is_card)
+    .reported_as("metrics row")
 }
 
 /// Both charts, one above the other, and the time axis that they share.
 pub(crate) fn charts(ui: &Ui, view: &MetricsView) -> Vec<Element> {
     let both = [("pending chart", &view.pending), ("utilization chart", &view.utilization)];
-    let charts =
-        both.map(|(name, one)| metric(one, &view.other, labeled_sparkline(ui, name, &one.sparkline)));
+    let charts = both.map(|(name, one)| metric(one, &view.other, framed_sparkline(ui, name, &one.sparkline)));
     let axis = view
         .utilization
         .sparkline

@@ -1,21 +1,23 @@
 //! A large number below its label. `web/metrics.css` gives it its size.
 
-use egui::Ui;
 use switchyard_view::captions::Tone;
 use switchyard_view::cost::Cost;
 use switchyard_view::metrics::Metric;
 
 use crate::html::{Element, group, text, unseen};
-use crate::metric_charts::cost_chart;
 
-pub(crate) fn figure(label: &str, value: &str, tone: Tone) -> Element {
-    let tone = match tone {
+pub(crate) const fn tone_color(tone: Tone) -> &'static str {
+    match tone {
         Tone::Plain => "var(--ink)",
         Tone::Info => "var(--info)",
         Tone::Good => "var(--good)",
         Tone::Bad => "var(--bad)",
-    };
-    group("p.figure", [text("span.label", label), unseen(": "), text("b", value)]).set("--tone", tone)
+    }
+}
+
+pub(crate) fn figure(label: &str, value: &str, tone: Tone) -> Element {
+    group("p.figure", [text("span.label", label), unseen(": "), text("b", value)])
+        .set("--tone", tone_color(tone))
 }
 
 /// A metric with the other run's value and its `chart`. `other` names that run.
@@ -31,10 +33,9 @@ pub(crate) fn metric(metric: &Metric, other: &str, chart: Element) -> Element {
     group("div.metric", [figure, compared, chart]).set("data-key", &metric.label)
 }
 
-/// A number with its unit, its detail and its chart.
-pub(crate) fn cost(ui: &Ui, cost: &Cost, tooltip: &str) -> Element {
+/// A number with its unit and its detail.
+pub(crate) fn cost(cost: &Cost, tooltip: &str) -> Element {
     let rest = [unseen(" "), text("span.unit", &cost.unit), unseen(". "), text("span.detail", &cost.detail)];
     let figure = figure(cost.label, &cost.value, cost.tone).with(rest).set("title", tooltip);
-    let chart = cost.chart.as_ref().map(|chart| cost_chart(ui, chart, cost.tone));
-    group("div.cost", [figure]).with(chart).set("data-key", cost.label)
+    group("div.cost", [figure]).set("data-key", cost.label)
 }

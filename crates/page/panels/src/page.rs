@@ -84,6 +84,8 @@ pub struct PageView {
     pub menu: Option<MenuView>,
     /// The form for a job or a reservation, while one is open.
     pub form: Option<FormView>,
+    /// Whether the page is embedded, so that its author may have made some of the changes.
+    pub is_framed: bool,
     pub has_manual: bool,
     pub has_essay: bool,
 }

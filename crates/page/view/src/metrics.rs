@@ -1,6 +1,6 @@
 //! The metrics beside the scene: pending jobs and utilization, each with a sparkline and its value in the other run.
 
-use switchyard_actions::baseline::Load;
+use switchyard_actions::baseline::{Load, Reference};
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, minute, span, unit};
@@ -8,7 +8,6 @@ use switchyard_drawing::{Area, Color, Dots, Line, LineChart, steps};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
 
-use crate::captions::LabLink;
 use crate::changes::Changes;
 use crate::cost::Cost;
 use crate::layout::hall::Hall;
@@ -47,7 +46,6 @@ impl Sparkline {
         let [shown, own, baseline] = [&self.shown, &own, &other].map(|points| line(points));
         let (worse, better) = if self.higher_is_worse { (&own, &baseline) } else { (&baseline, &own) };
         let areas = vec![
-            Area::under(&shown, Color::Ink, 0.06),
             Area::between(worse, better, Color::Failed, 0.36),
             Area::between(better, worse, Color::Baseline, 0.18),
         ];
@@ -62,7 +60,7 @@ pub struct Metric {
     pub value: String,
     /// What the value leaves out, such as `5 not accepted`.
     pub note: Option<String>,
-    /// The value in the other run.
+    /// The value in the other run, if that differs.
     pub baseline: Option<String>,
     /// The metric's definition.
     pub about: String,
@@ -77,17 +75,16 @@ pub struct MetricsView {
     pub utilization: Metric,
     /// What the last action cost. The page fills it in from the caption.
     pub cost: Option<Cost>,
-    /// Whether a fault has the headline. Only then does the cost lead the metrics.
+    /// Whether a fault has the headline. Only then is the cost shown with the charts, in a run without a list of changes.
     pub is_about_fault: bool,
     pub changes: Changes,
-    pub lab: Option<LabLink>,
     /// In a run with services, how many model replicas are ready, and how many are needed.
     pub model_replicas: Option<Cost>,
     /// In a data hall, how many nodes are down, and how many there are.
     pub down: Option<(u64, u64)>,
     /// What the dashed line is.
     pub legend: Option<String>,
-    /// The other run's name, such as "with backfill". It is empty if there is none.
+    /// The other run's name, such as "without your changes". It is empty if there is none.
     pub other: String,
     /// The name of each run that the visitor can compare with, in the order of `Reference::ALL`. The page fills them in.
     pub references: Vec<String>,
@@ -142,14 +139,18 @@ impl MetricsView {
                 value: latest(&shown).unwrap_or_default(),
                 note: (quantity == Quantity::Pending && now.unaccepted > 0)
                     .then(|| count(now.unaccepted as u32, "not accepted")),
-                baseline: latest(&other),
+                baseline: latest(&other).filter(|other| Some(other) != latest(&shown).as_ref()),
                 split: split.clone().filter(|_| quantity == Quantity::Utilization),
                 sparkline: sparkline(world, &shown, &other, quantity),
             }
         };
         let outcomes = world.ledger().jobs;
-        let name = comparison.map(|one| one.baseline.label.clone()).unwrap_or_default();
-        let legend = format!("The same run {name}");
+        let name = match comparison {
+            Some(_) if now.compares_all => Reference::UNCHANGED.to_owned(),
+            Some(comparison) => comparison.baseline.label.clone(),
+            None => String::new(),
+        };
+        let legend = format!("The dashed line is the same run {name}");
         MetricsView {
             pending: metric(
                 Quantity::Pending,
@@ -169,13 +170,14 @@ impl MetricsView {
             is_about_fault: now.lead.as_ref().is_some_and(Fact::is_fault),
             changes: now.changes.clone(),
             references: Vec::new(),
-            lab: None,
             model_replicas: crate::inference::headline_number(&now.services),
             down: Hall::of(world.fleet().racks().len())
                 .map(|_| (now.nodes.down.len() as u64, world.fleet().nodes().len() as u64)),
             legend: comparison.map(|comparison| match comparison.is_behind {
-                true => format!("{legend}, as of {}", minute(comparison.baseline.difference.at, world.now())),
-                false => legend,
+                true => {
+                    format!("{legend}, as of {}.", minute(comparison.baseline.difference.at, world.now()))
+                }
+                false => format!("{legend}."),
             }),
             other: name,
             running: grouped(world.counts().running.into()),
@@ -192,7 +194,13 @@ fn whole_percent(percent: f64) -> String {
     format!("{rounded:.0}%")
 }
 
-/// In a comparison, the axis of utilization starts at 50% if it can, so that a small difference is visible.
+/// The first of 10, 20, 30, 50, 75, 100 and so on that has room for `value`. Steps this large keep the axis still.
+fn axis_top(value: f64) -> f64 {
+    let mut tops = (1..).flat_map(|power| [1.0, 2.0, 3.0, 5.0, 7.5].map(|step| step * 10_f64.powi(power)));
+    tops.find(|top| *top >= value).unwrap_or(value)
+}
+
+/// The axis of utilization starts at 50% if it can, so that a small difference is visible.
 fn sparkline(world: &World, shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
     let which = quantity as usize;
     let (Some((begin, _)), Some((end, _))) = (shown.first(), shown.last()) else {
@@ -201,12 +209,12 @@ fn sparkline(world: &World, shown: &Series, other: &Series, quantity: Quantity) 
     let values = || shown.iter().chain(other).map(|(_, values)| values[which]);
     let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
     let (low, high) = match quantity {
-        Quantity::Pending => (0.0, most.max(1.0)),
-        Quantity::Utilization => (if least > 60.0 && !other.is_empty() { 50.0 } else { 0.0 }, 100.0),
+        Quantity::Pending => (0.0, axis_top(most)),
+        Quantity::Utilization => (if least >= 50.0 { 50.0 } else { 0.0 }, 100.0),
     };
     let length = end.since(*begin);
     let x = |at: SimTime| at.since(*begin).as_secs_f64() / length.as_secs_f64().max(1e-6);
-    let has_marks = quantity == Quantity::Utilization && !world.has_hidden_faults();
+    let has_marks = !world.has_hidden_faults();
     let actions = world.interventions().iter().rev().take_while(|one| has_marks && one.at >= *begin);
     let marks = actions
         .map(|one| (x(one.at) as f32, describe_command(world.fleet(), world.names(), &one.command).mark));
@@ -254,8 +262,8 @@ mod tests {
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
         let line = &view.utilization.sparkline;
-        assert_eq!((&*view.other, line.marks.len()), ("with n01 up", 1));
-        assert_eq!(line.labels.clone().unwrap(), ["50%", "100%", "10 min ago"]);
+        assert_eq!((&*view.other, line.marks.len()), ("without your changes", 1));
+        assert_eq!(line.labels.clone().unwrap(), ["50%", "100%", "7 min ago"]);
         assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.8]), Some(&[1.0, 1.0])));
     }
 

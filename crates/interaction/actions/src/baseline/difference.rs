@@ -117,6 +117,21 @@ impl Difference {
             contrast: Contrast::of(with.world, without.world),
         }
     }
+
+    /// The hours that jobs have spent pending since the runs diverged, minus those in the run without the action.
+    pub fn extra_wait_hours(&self) -> f64 {
+        self.extra_hours(|point| point.waited.as_secs_f64())
+    }
+
+    /// The same for the GPU-hours of useful work.
+    pub fn extra_work_hours(&self) -> f64 {
+        self.extra_hours(|point| point.worked_secs as f64)
+    }
+
+    fn extra_hours(&self, secs: fn(&Point) -> f64) -> f64 {
+        let [with, without] = [&self.with, &self.without].map(|course| course.curve.last().map_or(0.0, secs));
+        (with - without) / 3_600.0
+    }
 }
 
 struct Side<'a> {
@@ -197,7 +212,7 @@ impl<'a> Side<'a> {
             } else {
                 world.operations().tally().clone()
             },
-            recent: Load::recent(world, Load::SAMPLES_COMPARED),
+            recent: Load::recent(world, self.since),
             digest: world.digest().to_string(),
             curve: samples().step_by(stride).map(|sample| self.point(sample)).chain([now]).collect(),
         }

@@ -15,13 +15,17 @@ pub struct Load {
 }
 
 impl Load {
-    /// How many samples a comparison shows: ten minutes, until a long run's samples are thinned out.
-    pub const SAMPLES_COMPARED: usize = 60;
+    /// The charts show at most this many samples: an hour and the lead-in, until a long run's samples are thinned out.
+    const MOST: usize = 360 + Self::LEAD_IN;
+    const LEAD_IN: usize = 30;
 
-    /// The last `count` samples, followed by the present.
-    pub fn recent(world: &World, count: usize) -> Vec<Self> {
+    /// The samples from a little before `since`, as far as the charts reach back, followed by the present.
+    pub fn recent(world: &World, since: SimTime) -> Vec<Self> {
         let (begin, all) = (axis_begin(world.environment()), world.samples());
-        let samples = (all.len().saturating_sub(count)..all.len()).map(|index| all[index]);
+        let latest = all.len().saturating_sub(Self::MOST)..all.len();
+        let first_after = latest.clone().find(|index| all[*index].at >= since).unwrap_or(latest.end);
+        let first = first_after.saturating_sub(Self::LEAD_IN).max(latest.start);
+        let samples = (first..latest.end).map(|index| all[index]);
         let loads = samples.filter(|sample| sample.at >= begin).chain([world.figures()]).map(|sample| {
             let stuck = world.stuck_at(sample.at);
             let working = sample.busy.saturating_sub(stuck.busy);

@@ -1,33 +1,26 @@
 //! The two runs that the page can compare with, and their names.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Fleet, Names};
+use switchyard_model::Fleet;
 use switchyard_sim::{Command, Intervention};
 
 use super::{act_name, split_last_act};
-use crate::commands::describe_command;
-use crate::mark::Mark;
 use crate::switch::UsualLoad;
 
 /// Which of the visitor's changes the other run leaves out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reference {
-    #[default]
     LastChange,
+    #[default]
     AllChanges,
 }
 
 impl Reference {
     pub const ALL: [Reference; 2] = [Reference::LastChange, Reference::AllChanges];
 
-    /// The default after these actions. A setting is judged by itself, but the damage of faults adds up.
-    pub fn after(fleet: &Fleet, acts: &[Intervention]) -> Self {
-        match acts.last().map(|last| describe_command(fleet, &Names::default(), &last.command).mark) {
-            None | Some(Mark::Switch | Mark::Job) => Reference::LastChange,
-            Some(_) => Reference::AllChanges,
-        }
-    }
+    /// The name of the run that leaves out every change.
+    pub const UNCHANGED: &str = "without your changes";
 
     /// The names of the visitor's run and of the other one, such as "without backfill" and "with backfill".
     pub fn names(self, fleet: &Fleet, acts: &[Intervention], load: UsualLoad) -> [String; 2] {
@@ -39,7 +32,7 @@ impl Reference {
         let leaves_out_all = self == Reference::AllChanges || earlier.is_empty();
         match last {
             _ if leaves_out_all && acts.len() > 1 => {
-                ["with your changes", "without your changes"].map(str::to_owned)
+                ["with your changes", Self::UNCHANGED].map(str::to_owned)
             }
             [only] if let Some(new) = rate(only) => [new, earlier.iter().rev().find_map(rate).unwrap_or(100)]
                 .map(|rate| format!("at {}% load", load.at(rate))),

@@ -1,14 +1,22 @@
 //! Replays a run with and without an action, in slices, from a bounded number of checkpoints.
 
+use std::mem::discriminant;
+
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimTime;
-use switchyard_sim::{Intervention, Progress, World};
+use switchyard_sim::{Command, Intervention, Progress, World};
 
 use super::{Difference, split_last_act};
+use crate::commands::describe_command;
+use crate::mark::Mark;
 use crate::timeline::Budget;
 
 /// Events per request. This takes under a second, so progress is visible and newer requests don't wait long.
 const SLICE: u64 = 400_000;
+/// A request takes a checkpoint at the last action, and one each of the run with all actions, without the last, and without any.
+const CHECKPOINTS_NEEDED: usize = 4;
+/// Each of these takes a run of its own.
+const MOST_EFFECTS: usize = 3;
 
 /// A request for the effect of the last action up to a given time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -23,7 +31,40 @@ pub enum Reply {
     /// Percent complete. Send the request again to continue.
     Progress(u8),
     /// The effect of the last action, and of all actions if there are several.
-    Done { last: Box<Difference>, all: Option<Box<Difference>> },
+    Done { last: Box<Difference>, all: Option<Box<Difference>>, effects: Vec<Effect> },
+}
+
+/// What one command has done by itself, compared with a run that has all the others.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Effect {
+    pub action: Intervention,
+    pub extra_wait_hours: f64,
+    pub extra_work_hours: f64,
+}
+
+impl Effect {
+    fn of(action: &Intervention, difference: &Difference) -> Self {
+        Effect {
+            action: action.clone(),
+            extra_wait_hours: difference.extra_wait_hours(),
+            extra_work_hours: difference.extra_work_hours(),
+        }
+    }
+}
+
+/// The indexes of the commands whose cost only a comparison can tell: the latest of each kind, newest first.
+fn worth_comparing(world: &World, acts: &[Intervention]) -> Vec<usize> {
+    let mut indexes: Vec<usize> = Vec::new();
+    for (index, Intervention { command, .. }) in acts.iter().enumerate().rev() {
+        let is_same_kind = |later: &usize| discriminant(&acts[*later].command) == discriminant(command);
+        let is_skipped = matches!(
+            command,
+            Command::CrashNode(_) | Command::CrashReplica(_) | Command::Partition(_) | Command::Mute(_)
+        ) || indexes.iter().any(is_same_kind)
+            || describe_command(world.fleet(), world.names(), command).mark == Mark::Mended;
+        indexes.extend((!is_skipped).then_some(index));
+    }
+    indexes
 }
 
 #[derive(Clone, Debug)]
@@ -46,7 +87,7 @@ impl Checkpoint {
             if self.world.run_until(act.at, SLICE) == Progress::OutOfBudget {
                 return Progress::OutOfBudget;
             }
-            // This can't fail, because the page's identical world accepted the command.
+            // A run that leaves out an earlier action may refuse a later one, and then goes on without it.
             drop(self.world.apply(act.command.clone()));
             self.done.push(act.clone());
         }
@@ -90,10 +131,26 @@ impl Replayer {
             return progress(behind);
         }
         let [(with, _), (without_last, _), (without_any, _)] = runs;
-        Reply::Done {
-            last: Difference::of(&with, &without_last, since).into(),
-            all: earlier.first().map(|first| Difference::of(&with, &without_any, first.at).into()),
+        let of_last = Difference::of(&with, &without_last, since);
+        let mut spare =
+            (Budget::of(&self.start.world).baseline_copies - CHECKPOINTS_NEEDED).min(MOST_EFFECTS);
+        let mut effects = Vec::new();
+        for index in worth_comparing(&with, acts) {
+            let action = &acts[index];
+            if index == earlier.len() && last.len() == 1 {
+                effects.push(Effect::of(action, &of_last));
+            } else if spare > 0 {
+                spare -= 1;
+                match self.reach(&[&acts[..index], &acts[index + 1..]].concat(), *at) {
+                    (behind, Progress::OutOfBudget) => return progress(behind.now()),
+                    (without, _) => {
+                        effects.push(Effect::of(action, &Difference::of(&with, &without, action.at)))
+                    }
+                }
+            }
         }
+        let all = earlier.first().map(|first| Difference::of(&with, &without_any, first.at).into());
+        Reply::Done { last: of_last.into(), all, effects }
     }
 
     fn reach(&mut self, acts: &[Intervention], at: SimTime) -> (World, Progress) {

@@ -20,6 +20,8 @@ pub(crate) const ONE_ROW: f32 = 600.0;
 const LOW: f32 = 560.0;
 /// From this height on, a wide page lists Your changes beside the scene.
 const LARGE_COLUMN: f32 = 628.0;
+/// From this height on, a minimal embed has its metrics below the scene.
+const ROW_IN_EMBED: f32 = 400.0;
 /// From this width on, cards fit between the scene and a worksheet, or Details.
 const CARDS_BESIDE: [f32; 2] = [1_140.0, 1_400.0];
 
@@ -46,7 +48,7 @@ impl LayoutKind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MetricsPlace {
-    /// Only a large column has the charts' key, the list of changes and the link to the lab.
+    /// Only a large column has the list of changes.
     Column {
         is_large: bool,
     },
@@ -97,6 +99,7 @@ pub(crate) struct Layout {
     pub cards: Option<Slot>,
     /// Whether those cards have taken the usual place of the metrics.
     pub cards_come_first: bool,
+    pub has_changes_in_bar: bool,
 }
 
 impl Layout {
@@ -132,6 +135,7 @@ impl Layout {
             is_focused: lab.is_some_and(|lab| lab.is_focused) || view.scene.cover.is_some(),
             cards: None,
             cards_come_first: false,
+            has_changes_in_bar: kind == LayoutKind::Phone || view.is_plain_embed(),
         };
         let has_scene_panel = view.scene.panel.is_some() && !view.docks_editor();
         let has_quiz = lab.is_some_and(|lab| lab.quiz.is_some());
@@ -204,7 +208,8 @@ impl Layout {
             Some(MetricsPlace::Column { is_large: self.diagram != Some(DiagramPlace::WithThumbnail) })
         } else if self.controls == Controls::None || is_covered {
             None
-        } else if self.is_beside {
+        } else if self.is_beside && !(view.is_plain_embed() && !self.has_lead && self.page.y >= ROW_IN_EMBED)
+        {
             Some(MetricsPlace::Column { is_large: self.page.x >= WIDE && self.page.y >= LARGE_COLUMN })
         } else {
             (!self.has_lead).then_some(below)
@@ -243,9 +248,9 @@ impl Layout {
         self.metrics == Some(MetricsPlace::Column { is_large: true })
     }
 
-    /// Whether Your changes is in its usual place. A phone has it in the action bar.
+    /// Whether Your changes is in its usual place.
     pub(crate) fn lists_changes(&self) -> bool {
-        self.kind == LayoutKind::Phone
+        self.has_changes_in_bar
             || !self.cards_come_first && self.metrics.is_some_and(|place| place != MetricsPlace::Row)
     }
 
@@ -257,6 +262,13 @@ impl Layout {
         if let Some(place) = self.diagram {
             arrange(ctx, "data-diagram", format_args!("{place:?}"));
         }
+    }
+}
+
+impl PageView {
+    /// Whether this is the ordinary cluster in a minimal embed, which has little more than the four actions.
+    pub(crate) fn is_plain_embed(&self) -> bool {
+        self.options.controls == Controls::Minimal && self.scene.name.is_none() && self.lab.is_none()
     }
 }
 

@@ -37,19 +37,15 @@ impl Parts<'_> {
                 !self.view.metrics.changes.replaces(offer) || topic == Topic::NoQuorum && offer.is_main
             });
         }
-        // Only an embed has neither the arrow on Partition the network nor the cluster's settings.
-        if self.layout.controls == Controls::Full {
-            caption.offers.retain(|offer| !matches!(offer.intent, Intent::TakePen(Some(_))));
-        } else {
+        if self.layout.controls != Controls::Full {
             // An embed has little room, and its author chose what it shows.
             caption.offers.retain(|offer| offer.intent != Intent::ShowPage(Some(FullPage::Files)));
         }
         caption.offers.truncate(3);
-        // A large column has the caveat and the link to the lab below its numbers.
-        if self.layout.has_large_column() || self.layout.controls != Controls::Full {
+        if self.layout.controls != Controls::Full {
             caption.lab = None;
         }
-        if !caption.caveat.is_empty() && !self.layout.has_large_column() {
+        if !caption.caveat.is_empty() {
             caption.body = format!("{} {}", caption.body, caption.caveat);
         }
         caption
@@ -109,7 +105,7 @@ impl Parts<'_> {
                 None if layout.is_focused => html::text("div", ""),
                 None => {
                     let has_changes =
-                        layout.is_interactive() && layout.kind != LayoutKind::Phone && layout.lists_changes();
+                        layout.is_interactive() && !layout.has_changes_in_bar && layout.lists_changes();
                     metrics(ui, view, place, has_changes)
                 }
             };
@@ -163,10 +159,10 @@ impl Parts<'_> {
             && !layout.has_lead
             && caption.focus.shot == Shot::Cluster
             && free.height() >= 150.0;
-        // A phone has it in the action bar.
+        // A phone has it in the menu.
         if has_queue
             && layout.kind != LayoutKind::Phone
-            && layout.is_interactive()
+            && layout.has_header()
             && view.lab.is_none()
             && view.tab.is_none()
             && view.selected.is_none()

@@ -21,7 +21,7 @@ const MOST_DOTS: u64 = 36;
 
 /// The number on the left, the chart or the prediction on the right, and the footnote below them.
 pub(super) fn lead_row(ui: &Ui, lead: &Lead, is_interactive: bool) -> Element {
-    group("div.lead-row", [numbers(ui, lead)])
+    group("div.lead-row", [numbers(lead)])
         .with(chart(ui, lead))
         .with([advice(lead, is_interactive)])
         .with(footnote(lead))
@@ -30,7 +30,7 @@ pub(super) fn lead_row(ui: &Ui, lead: &Lead, is_interactive: bool) -> Element {
 
 /// The lead at the top, and the usual metrics and Your changes at the bottom.
 pub(crate) fn lead_column(ui: &Ui, view: &PageView, lead: &Lead, is_large: bool) -> Element {
-    let (mut parts, colors) = (vec![numbers(ui, lead)], UiColors::of(ui));
+    let (mut parts, colors) = (vec![numbers(lead)], UiColors::of(ui));
     let lab = is_large.then(|| lab_link(lead.lab));
     if let Some(pair) = &lead.pair {
         parts.extend(pair_parts(ui, lead, pair));
@@ -62,13 +62,13 @@ pub(crate) fn lead_column(ui: &Ui, view: &PageView, lead: &Lead, is_large: bool)
     group("div.metrics.column.with-lead", parts).set_some("data-large", is_large.then_some(""))
 }
 
-fn numbers(ui: &Ui, lead: &Lead) -> Element {
+fn numbers(lead: &Lead) -> Element {
     let tooltip = match &lead.pair {
         Some(pair) => format!("{}. {}", lead.number.about, pair.interval),
         None => lead.number.about.to_owned(),
     };
-    group("div.numbers", [cost(ui, &lead.number, tooltip.trim_end())])
-        .with(lead.second.as_ref().map(|second| cost(ui, second, second.about)))
+    group("div.numbers", [cost(&lead.number, tooltip.trim_end())])
+        .with(lead.second.as_ref().map(|second| cost(second, second.about)))
 }
 
 fn footnote(lead: &Lead) -> Option<Element> {

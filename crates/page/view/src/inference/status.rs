@@ -90,7 +90,6 @@ pub(crate) fn headline_number(all: &[Status]) -> Option<Cost> {
     let (ready, needed) = all.iter().fold((0, 0), |sum, one| (sum.0 + one.ready, sum.1 + one.needed));
     let is_short = all.iter().any(|status| status.ready < status.needed);
     Some(Cost {
-        chart: None,
         label: "Model replicas ready",
         value: grouped(ready),
         unit: if ready > needed {

@@ -103,7 +103,6 @@ impl Inference {
             detail: detail.to_owned(),
             about,
             tone: Tone::Plain,
-            chart: None,
         };
         let shortage = now.zip(world.services()).map(|(status, plan)| {
             let demand = value_at(&plan.services()[status.index].demand, world.now()).0;

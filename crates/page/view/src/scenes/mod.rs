@@ -83,6 +83,8 @@ pub struct SceneView {
     pub hides_scheduler: bool,
     /// The failure whose chain of services stands in front of the racks.
     pub chain: Option<Failure>,
+    /// Whether the cluster's settings offer the daemons.
+    pub has_daemons: bool,
     /// Whether the whole run is known in advance, so that there is no present to return to.
     pub is_precomputed: bool,
     /// The nodes that get a numbered pin in a hall, from 1 on.

@@ -120,7 +120,6 @@ pub(super) fn lead(job: &JobSpec, chart: &RunChart) -> Lead {
         detail: format!("{} × {}", counted(gpus, "GPU"), length(minutes)),
         about: "The training run's time since midnight that did no lasting work: work that a failure discarded, time stuck or restarting, and checkpoint writes.",
         tone: if minutes > 0 { Tone::Bad } else { Tone::Plain },
-        chart: None,
     };
     let parts = LOSSES.iter().zip(chart.record.losses()).map(|(kind, minutes)| {
         let (swatch, name) = chart.key(*kind);

@@ -134,7 +134,6 @@ pub(super) fn lead(view: &TableView) -> Lead {
         detail: String::new(),
         about,
         tone: Tone::Plain,
-        chart: None,
     };
     Lead::new(number, LAB)
 }

@@ -105,7 +105,6 @@ pub(super) fn lead(world: &World, job: RackJob, results: Option<&[Trial; 2]>) ->
         detail: String::new(),
         about: "From your job's submission to its end, according to a simulation of the rest of this run.",
         tone: Tone::Plain,
-        chart: None,
     };
     let footnote = "Assumes a communication-heavy job.";
     let mut lead = Lead { footnote, ..Lead::new(number, LAB) };

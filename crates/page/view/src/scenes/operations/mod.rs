@@ -111,6 +111,7 @@ impl SceneModel for Operations {
             name: Some(Scene::Operations.title()),
             caption,
             about: words::ABOUT.to_owned(),
+            has_daemons: true,
             // The services show the effect of the latest action, even while a worse failure has the caption.
             chain: Some(Failure::latest(world).unwrap_or(Failure::Storage)),
             lead: Some(words::lead(world, failure, recording.and_then(|it| it.other_loss(world)))),

@@ -161,7 +161,7 @@ pub(super) fn lead(world: &World, leading: Option<Failure>, other_loss: Option<f
 }
 
 const fn number(label: &'static str, value: String, detail: String, about: &'static str, tone: Tone) -> Cost {
-    Cost { label, value, unit: String::new(), detail, about, tone, chart: None }
+    Cost { label, value, unit: String::new(), detail, about, tone }
 }
 
 fn starts(world: &World, stall: Option<SimTime>) -> Lead {

@@ -80,7 +80,6 @@ pub(super) fn lead(loans: &Loans<'_>) -> Lead {
         detail,
         about: "The age of the oldest pending job that fits in its team's quota, but needs GPUs that other teams have borrowed. It may have waited for other reasons before.",
         tone,
-        chart: None,
     };
     let mut lead = Lead::new(number, LAB);
     if let Some(job) = unplaced {

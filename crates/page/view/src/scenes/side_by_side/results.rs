@@ -107,7 +107,6 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
         detail: String::new(),
         about: "The second side's mean wait compared with the first side's, when all jobs are replayed to the end",
         tone: Tone::Plain,
-        chart: None,
     };
     let mut lead = Lead::new(number, BACKFILL);
     let Some((findings, row)) = playing else { return lead };

@@ -177,15 +177,8 @@ pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
         secs => (secs / 3_600.0, "h"),
     };
     let about = "The time in the queue. The scheduler can only plan with time limits, because it doesn't know how long jobs will really run. Most jobs end before their limit, so the real wait is often shorter than its estimate.";
-    let number = Cost {
-        label,
-        value: format!("{value:.0}"),
-        unit: unit.to_owned(),
-        detail,
-        about,
-        tone: Tone::Plain,
-        chart: None,
-    };
+    let number =
+        Cost { label, value: format!("{value:.0}"), unit: unit.to_owned(), detail, about, tone: Tone::Plain };
     let explanation = match &status.stage {
         Stage::Pending { why, .. } if let Why::Reason(reason) = &**why => {
             Wording::new(status.world.names(), now).sentence_with_subject(reason)

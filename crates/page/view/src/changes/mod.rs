@@ -1,4 +1,7 @@
-//! The visitor's changes that are still in effect, each with the way to take it back.
+//! The visitor's changes that are still in effect or have lost work, each with its cost and the way to take it back.
+
+mod costs;
+mod faults;
 
 use std::collections::BTreeSet;
 
@@ -7,21 +10,23 @@ use switchyard_actions::daemons::daemon_name;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::operations::Failure;
 use switchyard_actions::policy::policy_title;
-use switchyard_actions::resolve::{has_power, nodes_of, repairs};
-use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{capitalised, node_name, rack_name};
-use switchyard_actions::{fault_display, your_job};
+use switchyard_actions::resolve::repairs;
+use switchyard_actions::words::{capitalised, node_name};
+use switchyard_actions::your_job;
 use switchyard_controls::intent::{Intent, JobIntent};
-use switchyard_sim::faults::Phase;
+use switchyard_model::SharedSort;
 use switchyard_sim::operations::{Daemon, Mode};
 use switchyard_sim::{Command, Intervention, JobState, Order, World};
 
+pub use self::costs::ChangeCost;
+pub(crate) use self::costs::Costs;
+use self::faults::Fault;
 use crate::captions::Offer;
 use crate::situation::Context;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Changes {
-    /// Newest first.
+    /// Newest first, and repaired faults last.
     pub rows: Vec<Change>,
     pub can_undo: bool,
     pub can_repair: bool,
@@ -38,12 +43,16 @@ pub struct Change {
     pub about: String,
     /// The label and intent of the button that ends it now.
     pub remedy: Option<(&'static str, Intent)>,
+    /// It is missing while it is being computed, and for all but the last few changes that take a comparison.
+    pub cost: Option<ChangeCost>,
+    /// Whether it is a fault that has been repaired.
+    pub is_repaired: bool,
     /// Whether a strip below the scene explains it.
     pub has_strip: bool,
 }
 
 /// A change's label and remedy.
-type Effect = (String, Option<(&'static str, Intent)>);
+type Labeled = (String, Option<(&'static str, Intent)>);
 
 /// A setting, of which only the latest change counts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -74,32 +83,45 @@ impl Setting {
 }
 
 impl Changes {
-    pub(crate) fn of(world: &World, context: Context<'_>, actions: &[Intervention]) -> Self {
+    pub(crate) fn of(context: Context<'_>, actions: &[Intervention], costs: Costs<'_>) -> Self {
+        let world = costs.world;
         if actions.is_empty() || world.has_hidden_faults() {
             return Changes::default();
         }
-        let (mut rows, mut seen): (Vec<Change>, _) = (Vec::new(), BTreeSet::new());
-        for action in actions.chunk_by(|one, next| one.at == next.at).rev() {
-            for Intervention { command, .. } in action.iter().rev() {
-                let effect = match Setting::of(command) {
-                    Some(kind) if seen.insert(kind) => setting(world, context, actions, command),
-                    Some(_) => None,
-                    None => fault(world, action, command).or_else(|| request(world, command)),
-                };
-                let Some((label, remedy)) = effect else { continue };
-                if remedy.is_none() || rows.iter().all(|row| row.remedy != remedy) {
-                    let row = describe_command(world.fleet(), world.names(), command);
-                    let has_strip = matches!(command, Command::SetBackfill(_));
-                    rows.push(Change {
-                        mark: row.mark,
-                        label,
-                        about: format!("You {}", row.predicate),
-                        remedy,
-                        has_strip,
-                    });
-                }
+        let (mut rows, mut seen, mut listed): (Vec<Change>, _, _) =
+            (Vec::new(), BTreeSet::new(), BTreeSet::new());
+        for (index, action @ Intervention { command, .. }) in actions.iter().enumerate().rev() {
+            if listed.contains(&index) {
+                continue;
             }
+            let fault = Fault::of(costs, actions, index);
+            let indexes = fault.as_ref().map_or_else(|| vec![index], |fault| fault.indexes.clone());
+            listed.extend(indexes.iter().copied());
+            let is_new =
+                |remedy: &Option<_>| remedy.is_none() || rows.iter().all(|row| row.remedy != *remedy);
+            let (labeled, is_repaired) = match (Setting::of(command), fault) {
+                (Some(kind), _) => {
+                    (seen.insert(kind).then(|| setting(world, context, actions, command)).flatten(), false)
+                }
+                (_, Some(fault)) if fault.is_active && is_new(&fault.remedy()) => {
+                    (Some((fault.label.clone(), fault.remedy())), false)
+                }
+                (_, Some(fault)) => (costs.outlasts_repair(&indexes).then_some((fault.label, None)), true),
+                (_, None) => (request(world, command), false),
+            };
+            let Some((label, remedy)) = labeled.filter(|(_, remedy)| is_new(remedy)) else { continue };
+            let row = describe_command(world.fleet(), world.names(), command);
+            rows.push(Change {
+                mark: row.mark,
+                label,
+                about: capitalised(&row.predicate),
+                remedy,
+                cost: costs.of(action, &indexes),
+                is_repaired,
+                has_strip: matches!(command, Command::SetBackfill(_)),
+            });
         }
+        rows.shared_sort_by_key(|row| row.is_repaired);
         Changes { rows, can_undo: true, can_repair: !repairs(world).is_empty(), is_main: false }
     }
 
@@ -126,7 +148,7 @@ fn setting(
     context: Context<'_>,
     actions: &[Intervention],
     command: &Command,
-) -> Option<Effect> {
+) -> Option<Labeled> {
     let switch = |name: &str, on: bool, back: Intent| {
         // A policy comes with its own defaults, so earlier changes don't count.
         let commands = actions.iter().rev().map(|one| &one.command);
@@ -135,7 +157,11 @@ fn setting(
         });
         let first = current.filter(|other| Setting::of(other) == Setting::of(command)).last()?;
         let (state, verb) = if on { ("on", "Turn off") } else { ("off", "Turn on") };
-        (first == command).then(|| (format!("{name} {state}"), Some((verb, back))))
+        if first == command {
+            return Some((format!("{name} {state}"), Some((verb, back))));
+        }
+        // Switching back has an effect of its own, which is news until the next action.
+        (actions.last()?.command == *command).then(|| (format!("{name} {state} again"), None))
     };
     let reset = |label: String, back: Command| (label, Some(("Reset", Intent::Do(back))));
     let original_policy = || Command::SetPolicy(context.scenario.policy.clone());
@@ -159,70 +185,19 @@ fn setting(
                 .then(|| reset("Quotas changed".to_owned(), Command::SetQueues(original)))
         }
         Command::Weather { .. } | Command::Hold(_) => {
-            Some(("Links degraded".to_owned(), Some(("Heal", Intent::Heal))))
+            Some(("Links degraded".to_owned(), Some(("Repair", Intent::Heal))))
         }
         _ => None,
     }
 }
 
-/// A fault that hasn't been repaired. `action` has the commands that were given together with it.
-fn fault(world: &World, action: &[Intervention], command: &Command) -> Option<Effect> {
-    let (fleet, network) = (world.fleet(), world.network());
+/// A request to the scheduler or a daemon that still stands.
+fn request(world: &World, command: &Command) -> Option<Labeled> {
+    let state = world.cluster_state();
     let (label, verb, intent) = match command {
-        Command::CrashNode(node) if !has_power(world, Thing::Node(*node)) => {
-            let rack = fleet.node(*node)?.rack;
-            let was_killed = |node: &_| action.iter().any(|one| one.command == Command::CrashNode(*node));
-            if action.len() > 1
-                && nodes_of(world, rack).iter().all(was_killed)
-                && !has_power(world, Thing::Rack(rack))
-            {
-                (format!("Rack {} killed", rack_name(rack)), "Repair", Intent::Restart(Thing::Rack(rack)))
-            } else {
-                (
-                    format!("Node {} killed", node_name(fleet, *node)),
-                    "Repair",
-                    Intent::Restart(Thing::Node(*node)),
-                )
-            }
-        }
-        Command::CrashReplica(id) if !has_power(world, Thing::Replica(*id)) => {
-            (format!("Replica {} killed", id.letter()), "Restart", Intent::Restart(Thing::Replica(*id)))
-        }
-        Command::Partition(side) | Command::Mute(side)
-            if network.partitions().contains(side) || network.muted().contains(side) =>
-        {
-            let is_only_cut =
-                network.partitions().len() + network.muted().len() + network.cut_links().len() == 1;
-            let heal = if is_only_cut { Intent::Heal } else { Intent::Do(Command::HealSide(side.clone())) };
-            ("Network partitioned".to_owned(), "Heal", heal)
-        }
-        Command::CutLink(_) | Command::Topology(_) if !network.cut_links().is_empty() => {
-            ("Links cut".to_owned(), "Heal", Intent::Heal)
-        }
-        Command::BreakDisk { replica, .. }
-            if !world.replicas().get(replica.index())?.disk().faults().is_empty() =>
-        {
-            (format!("Disk fault on {}", replica.letter()), "Repair", Intent::Do(Command::MendDisk(*replica)))
-        }
         Command::BreakRule(rule) if world.broken_rules().any(|broken| broken == *rule) => {
             ("Safety rule off".to_owned(), "Turn on", Intent::MendRule(*rule))
         }
-        _ => {
-            let (fault, _) =
-                command.fault().filter(|(fault, phase)| *phase == Phase::Begin && fault.is_active(world))?;
-            let repair = fault.command(Phase::End).map(|repair| ("Repair", Intent::Do(repair)));
-            let place = fault.node.map(|node| format!(" on {}", node_name(fleet, node)));
-            let template = place.map_or("{fault}".to_owned(), |place| format!("{{name}}{place}"));
-            return Some((fault_display::text(fleet, world.names(), &fault, &template), repair));
-        }
-    };
-    Some((label, Some((verb, intent))))
-}
-
-/// A request to the scheduler or a daemon that still stands.
-fn request(world: &World, command: &Command) -> Option<Effect> {
-    let state = world.cluster_state();
-    let (label, verb, intent) = match command {
         Command::Drain { node, .. } | Command::Order(Order::Drain(node)) if state.node(*node)?.drained => (
             format!("Node {} drained", node_name(world.fleet(), *node)),
             "Resume",
