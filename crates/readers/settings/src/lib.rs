@@ -29,7 +29,6 @@ pub mod cluster_plan;
 mod defaults;
 pub mod duration;
 pub mod job_changes;
-mod level_mix;
 pub mod list;
 pub mod mix;
 mod per_hardware;

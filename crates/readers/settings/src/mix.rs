@@ -6,20 +6,20 @@
 //! A mix has 2,000 jobs for every 256 GPUs outside the training run, up to 10,000. Beyond that, from 1,280 GPUs, the
 //! jobs get longer instead, so that the mix covers as many days on a large cluster as on a small one. The first ones
 //! fill the cluster within three minutes, and the rest arrive at random. No job but the training run takes more than
-//! half of the remaining nodes. `level_mix.rs` has the one mix whose arrivals aren't random.
+//! half of the remaining nodes. The level mix has twice as many jobs, which arrive at an even pace.
 
 use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
 use switchyard_format::count;
-use switchyard_model::{Job, JobId, JobSpec, Oracle, Profile, SimDuration, SimTime, Truth};
-use switchyard_workload::generate::yard;
-use switchyard_workload::{LoadScale, Workload};
+use switchyard_model::{Job, JobId, JobSpec, Oracle, Profile, Shape, SimDuration, SimTime, Truth};
+use switchyard_workload::generate::{Level, yard};
+use switchyard_workload::{Generator, LoadScale, Recipe, Workload};
 
 use crate::job_changes::{JobChanges, scaled};
 use crate::pool::Pool;
-use crate::{Setting, level_mix, table};
+use crate::{Setting, table};
 
 /// The ID of the large job in the training mix.
 pub const TRAINING_JOB: JobId = JobId(1);
@@ -65,6 +65,10 @@ impl MixKind {
             MixKind::Small => gpus,
         }
     }
+}
+
+fn resized(job: &Job, shape: Shape, limit: SimDuration, runtime: SimDuration) -> Job {
+    Job { spec: Arc::new(JobSpec { limit, shape, ..JobSpec::clone(&job.spec) }), truth: Truth::new(runtime) }
 }
 
 impl FromStr for MixKind {
@@ -113,7 +117,7 @@ impl Mix {
         let load = match kind {
             // Over a month, a load above 100% would build an ever longer queue.
             MixKind::Training => 95,
-            MixKind::Level => level_mix::LOAD,
+            MixKind::Level => Level::FIRST_SCREEN.load,
             _ => Self::YARD_LOAD,
         };
         Mix { kind, load, run_nodes: None, run_days: 30 }
@@ -149,13 +153,19 @@ impl Mix {
         self.training_time().map_or(0, |_| self.run_nodes.unwrap_or((pool.nodes * 3 / 4).max(1)))
     }
 
-    /// Whether its jobs are exactly those of the `yard` generator, which a scenario can name.
-    pub fn is_yard(&self, pool: &Pool) -> bool {
-        self.has_yard_sizes(pool) && pool.queues.is_empty()
+    /// The generator that gives exactly its jobs, so that a scenario can name them.
+    pub fn recipe(&self, pool: &Pool, seed: u64) -> Option<Recipe> {
+        let generator = self.generator(pool).filter(|_| pool.queues.is_empty())?;
+        Some(Recipe::new(generator, self.job_count(pool), seed))
     }
 
-    fn has_yard_sizes(&self, pool: &Pool) -> bool {
-        (self.kind, self.load) == (MixKind::Research, Self::YARD_LOAD) && pool.holds_yard()
+    fn generator(&self, pool: &Pool) -> Option<Generator> {
+        let generator = match self.kind {
+            MixKind::Research => Generator::Yard,
+            MixKind::Level => Generator::Level,
+            _ => return None,
+        };
+        (self.load == Mix::new(self.kind).load && pool.holds_yard()).then_some(generator)
     }
 
     pub fn check(&self, pool: &Pool) -> Result<(), MixProblem> {
@@ -212,8 +222,10 @@ impl Mix {
     }
 
     fn jobs(&self, pool: &Pool, seed: u64) -> Vec<Job> {
-        if self.has_yard_sizes(pool) {
-            return yard(YARD_JOBS, seed);
+        match self.generator(pool) {
+            Some(Generator::Level) => return Level::FIRST_SCREEN.jobs(self.job_count(pool), seed),
+            Some(_) => return yard(YARD_JOBS, seed),
+            None => {}
         }
         let mut jobs: Vec<Job> = self.training_run(pool).into_iter().collect();
         let first_id = jobs.len() as u64 + 1;
@@ -242,7 +254,20 @@ impl Mix {
         let (total, demand) = (self.job_count(pool) as usize, self.demand(pool));
         let too_many = f64::from(self.unlimited_job_count(pool)) / f64::from(MOST_JOBS);
         if self.kind == MixKind::Level {
-            return level_mix::jobs(pool, self.load, total as u32, too_many.max(1.0), seed);
+            let level = Level {
+                gpus: pool.units,
+                gpus_per_node: pool.units_per_node(),
+                load: self.load,
+                stretch: too_many.max(1.0),
+            };
+            let fitted = |job: Job| {
+                let (time, size) = (Oracle::new().runtime(&job.truth), job.spec.shape.total().gpus);
+                (
+                    job.spec.submit,
+                    resized(&job, pool.shape(size), pool.allowed(job.spec.limit), pool.allowed(time)),
+                )
+            };
+            return level.jobs(total as u32, seed).into_iter().map(fitted).collect();
         }
         let drawn = yard((total + YARD_BURST + 1) as u32, seed);
         let free_nodes = pool.nodes.saturating_sub(self.training_nodes(pool));
@@ -270,10 +295,7 @@ impl Mix {
                 later_work += work(job, time);
             }
             let (limit, shape) = (pool.allowed(scaled(job.spec.limit, stretch)), pool.shape(size(job)));
-            *job = Job {
-                spec: Arc::new(JobSpec { limit, shape, ..JobSpec::clone(&job.spec) }),
-                truth: Truth::new(time),
-            };
+            *job = resized(job, shape, limit, time);
         }
 
         // The generator's Poisson arrivals, scaled so that the later jobs offer exactly the load.

@@ -40,6 +40,7 @@ use switchyard_settings::cluster_plan::{ClusterPlan, DEFAULT_POLICY};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Group, OF_CONF, PolicySpec, RunSpec, Setting, Variant, table};
 use switchyard_sim::{Environment, Scenario, WorkloadSource};
+use switchyard_workload::Recipe;
 
 use crate::cluster::Cluster;
 use crate::resolve::{Parsed, SiteBuilder, start_with};
@@ -137,8 +138,8 @@ impl RunSource {
         let environment = Environment { site: Arc::new(cluster.site.clone()), ..Environment::default() };
         let mut scenario = Scenario { environment, ..page_scenario(plan.seed()) };
         scenario.fleet = Some(cluster.fleet.clone());
-        let is_yard = cluster.job_changes == JobChanges::default()
-            && cluster.pool().is_ok_and(|pool| plan.mix().is_yard(&pool));
+        let pool = cluster.pool().ok().filter(|_| cluster.job_changes == JobChanges::default());
+        let recipe = pool.and_then(|pool| plan.mix().recipe(&pool, plan.seed()));
         let named = |file: &str| WorkloadSource::Trace { file: file.into(), as_is: true };
         let jobs = match &given.trace {
             Some((file, _)) => {
@@ -146,7 +147,10 @@ impl RunSource {
                 scenario.workload = named(&file.name);
                 JobSource::File(file.clone())
             }
-            None if is_yard => JobSource::Scenario,
+            None if let Some(Recipe { generator, jobs, seed, .. }) = recipe => {
+                scenario.workload = WorkloadSource::Generate { name: generator.name().into(), jobs, seed };
+                JobSource::Scenario
+            }
             None => {
                 scenario.name = "New cluster".into();
                 scenario.workload = named(plan.mix().kind.name());

@@ -26,7 +26,7 @@ pub struct InputArgs {
 
     /// Use a synthetic workload, such as yard:500:1
     ///
-    /// SPEC is NAME:JOBS:SEED[:GAP]. NAME is yard (the GPU jobs shown on the web page), seed-lab, seed-lab-v01,
+    /// SPEC is NAME:JOBS:SEED[:GAP]. NAME is yard or level (the web page's GPU jobs), seed-lab, seed-lab-v01,
     /// k8s-lab, k8s-lab-light, poisson, lublin, lublin-batch, lublin-interactive or lublin-typeless.
     ///
     /// GAP is the mean time between submissions in seconds (default: 90 for seed-lab and seed-lab-v01, 12 for k8s-lab,

@@ -5,6 +5,7 @@
 
 pub(crate) mod draw;
 mod k8s_lab;
+mod level;
 mod lublin;
 pub(crate) mod mersenne;
 mod poisson;
@@ -21,6 +22,7 @@ use thiserror::Error;
 use switchyard_text::memory;
 
 pub use k8s_lab::{K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, K8sJob, k8s_jobs, k8s_lab};
+pub use level::Level;
 pub use lublin::{LublinJobs, lublin};
 pub use mersenne::PythonRandom;
 pub use poisson::Poisson;
@@ -49,8 +51,10 @@ pub enum Generator {
     LublinInteractive,
     /// The Lublin-Feitelson model without job types, `lublin-typeless`.
     LublinTypeless,
-    /// The web page's default workload, `yard`: see [`yard`].
+    /// The web page's research workload, `yard`: see [`yard`].
     Yard,
+    /// The workload of the web page's first screen, `level`: see [`Level`].
+    Level,
 }
 
 /// The maximum number of jobs to generate. More wouldn't fit in a laptop's memory.
@@ -82,7 +86,7 @@ pub struct UnknownGenerator {
 
 impl Generator {
     /// Every generator.
-    pub const ALL: [Generator; 10] = [
+    pub const ALL: [Generator; 11] = [
         Generator::SeedLab,
         Generator::SeedLabV01,
         Generator::K8sLab,
@@ -93,6 +97,7 @@ impl Generator {
         Generator::LublinInteractive,
         Generator::LublinTypeless,
         Generator::Yard,
+        Generator::Level,
     ];
 
     /// The generator's name.
@@ -108,6 +113,7 @@ impl Generator {
             Generator::LublinInteractive => "lublin-interactive",
             Generator::LublinTypeless => "lublin-typeless",
             Generator::Yard => "yard",
+            Generator::Level => "level",
         }
     }
 
@@ -137,7 +143,7 @@ impl Generator {
         match self {
             Generator::SeedLab | Generator::SeedLabV01 => Some(FleetSpec::seed_lab()),
             Generator::K8sLab | Generator::K8sLabLight => Some(FleetSpec::k8s_lab()),
-            Generator::Yard => Some(FleetSpec::yard()),
+            Generator::Yard | Generator::Level => Some(FleetSpec::yard()),
             Generator::Poisson
             | Generator::Lublin
             | Generator::LublinBatch

@@ -8,8 +8,8 @@ use thiserror::Error;
 
 use super::seed_lab::{Limit, lab_jobs};
 use super::{
-    Generator, JOBS_MAX, K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, LublinJobs, Poisson, SEED_LAB_GAP_SECS,
-    TooManyJobs, UnknownGenerator, k8s_lab, lublin, seed_lab, yard,
+    Generator, JOBS_MAX, K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, Level, LublinJobs, Poisson,
+    SEED_LAB_GAP_SECS, TooManyJobs, UnknownGenerator, k8s_lab, lublin, seed_lab, yard,
 };
 use crate::workload::{Recorded, Workload};
 use switchyard_text::memory;
@@ -142,6 +142,7 @@ impl Recipe {
                 Poisson { load, ..usual }.jobs(jobs, seed)
             }
             Generator::Yard => yard(jobs, seed),
+            Generator::Level => Level::FIRST_SCREEN.jobs(jobs, seed),
             Generator::Lublin
             | Generator::LublinBatch
             | Generator::LublinInteractive
@@ -161,7 +162,7 @@ impl Recipe {
             return if known { Ok(Pace::Load(percent)) } else { Err(RecipeError::NoLoad { generator }) };
         }
         let gap = text.parse().ok().and_then(SimDuration::from_secs_f64).ok_or_else(wrong)?;
-        let own = generator == Generator::Yard || generator.lublin().is_some();
+        let own = matches!(generator, Generator::Yard | Generator::Level) || generator.lublin().is_some();
         if own { Err(RecipeError::NoGap { generator }) } else { Ok(Pace::Gap(gap)) }
     }
 }
@@ -234,7 +235,7 @@ mod tests {
     fn invalid_recipes_are_rejected_with_a_message() {
         assert!(said("seed-lab").starts_with("expected NAME:JOBS:SEED (for example, seed-lab-v01:300:5) or"));
         assert!(said("a:b:c:d:e").ends_with("found \"a:b:c:d:e\""));
-        insta::assert_snapshot!(said("lubin:1:1"), @r#"unknown generator "lubin"; choose one of seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, lublin-batch, lublin-interactive, lublin-typeless, yard"#);
+        insta::assert_snapshot!(said("lubin:1:1"), @r#"unknown generator "lubin"; choose one of seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, lublin-batch, lublin-interactive, lublin-typeless, yard, level"#);
         assert!(said("yard:0:1").starts_with("JOBS must be a whole number from 1"));
         assert!(said("yard:1:-1").ends_with("found \"-1\""));
         for gap in ["-1", "nan", "inf", "1e300", "", "3s", "%", "0%", "-3%"] {

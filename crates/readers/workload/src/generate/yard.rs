@@ -1,4 +1,4 @@
-//! The web page's default workload: eight accounts share a slightly oversubscribed GPU cluster.
+//! The web page's research workload: eight accounts share a slightly oversubscribed GPU cluster.
 //!
 //! | what | how it is drawn |
 //! |---|---|
@@ -24,7 +24,7 @@ use super::draw::{exponential, normal, seconds, uniform, weighted};
 const FIRST_JOBS: u64 = 48;
 const FIRST_GAP_SECS: f64 = 4.0;
 const GAP_SECS: f64 = 90.0;
-const RUNTIME_MEDIAN_SECS: f64 = 1_800.0;
+pub(super) const RUNTIME_MEDIAN_SECS: f64 = 1_800.0;
 const RUNTIME_SIGMA: f64 = 0.9;
 const RUNTIME_SECS: (f64, f64) = (60.0, 36_000.0);
 const LIMIT_STEP_SECS: f64 = 900.0;
@@ -32,7 +32,7 @@ const LIMIT_STEP_SECS: f64 = 900.0;
 const SIZES: [(u32, u32, u32); 7] =
     [(1, 1, 20), (1, 2, 18), (1, 4, 20), (1, 8, 22), (2, 8, 10), (4, 8, 7), (8, 8, 3)];
 
-/// The first `jobs` jobs of the default workload with this `seed`, numbered from 1.
+/// The first `jobs` jobs with this `seed`, numbered from 1.
 pub fn yard(jobs: u32, seed: u64) -> Vec<Job> {
     let mut chance = stream(seed, "workload yard");
     let mut submit = 0.0;
@@ -42,6 +42,13 @@ pub fn yard(jobs: u32, seed: u64) -> Vec<Job> {
             job(JobId(id), submit, &mut chance)
         })
         .collect()
+}
+
+pub(super) fn shape(nodes: u32, gpus: u32) -> Shape {
+    Shape::Nodes {
+        nodes,
+        per_node: Resources { cpus: 8 * gpus, gpus, memory_mib: (128 << 10) * u64::from(gpus) },
+    }
 }
 
 fn job(id: JobId, submit: f64, chance: &mut Stream) -> Job {
@@ -54,14 +61,13 @@ fn job(id: JobId, submit: f64, chance: &mut Stream) -> Job {
     // Each account has three users, and some users belong to several accounts.
     let first = YARD_ACCOUNTS.iter().position(|(name, _)| *name == account).unwrap_or(0);
     let user = YARD_USERS[(first + chance.random_range(0..3usize)) % YARD_USERS.len()];
-    let per_node = Resources { cpus: 8 * gpus, gpus, memory_mib: (128 << 10) * u64::from(gpus) };
     let spec = JobSpec {
         id,
         user: user.into(),
         account: account.into(),
         submit: SimTime::ZERO + seconds(submit),
         limit: seconds(limit),
-        shape: Shape::Nodes { nodes, per_node },
+        shape: shape(nodes, gpus),
         qos: PerMille(0),
         terms: JobConstraints::default(),
     };
