@@ -101,10 +101,8 @@ fn apply_act(world: &mut World, act: &Act) -> Result<Option<String>, IntentError
     let selection = world.resource::<Page>().selection();
     let context = IntentContext { world: world.resource::<Simulation>().world(), selection };
     let action = act.resolve(&context)?;
-    // A lesson goes on to explain its selection, and Details shows what comes of a command such as Drain.
-    let page = world.resource::<Page>();
-    let is_still_shown = page.is_in_lesson() || matches!(act, Act::Do(_)) && page.details().is_some();
-    let ends_selection = !is_still_shown && act.is_on_selection(&context);
+    // A lesson goes on to explain its selection.
+    let ends_selection = !world.resource::<Page>().is_in_lesson() && act.is_on_selection(&context);
     let mut simulation = world.resource_mut::<Simulation>();
     let notice = simulation.apply_action(action);
     simulation.pace(act.pacing());

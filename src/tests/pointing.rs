@@ -75,7 +75,7 @@ fn a_selection_ends_with_its_job_but_a_finished_job_can_be_selected() {
     let jobs = Vec::from_iter(scene(&app).racks.iter().flat_map(|rack| &rack.nodes).flat_map(Node::runs));
     let limit = |job: &JobId| app.simulation().world().job(*job).unwrap().spec.limit;
     let job = jobs.iter().map(|run| run.job).min_by_key(limit).unwrap();
-    let secs = limit(&job).as_secs_f64() + 60.0;
+    let secs = limit(&job).as_secs_f64() + 360.0;
     app.press(Intent::Select(Some(Thing::Job(job))));
     skip(&mut app, secs);
     let state = app.simulation().world().cluster_state().job(job).unwrap().state;

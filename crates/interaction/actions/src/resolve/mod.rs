@@ -23,7 +23,6 @@ use switchyard_model::{CollectTree, NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 pub use victim::node_to_kill;
 
-use crate::commands::describe_command;
 use crate::intent_error::IntentError;
 use crate::operations::Failure;
 use crate::policy::{policy_asked, policy_wanted};
@@ -91,11 +90,10 @@ impl Act {
         action_of(self, now)
     }
 
-    /// Whether it acts on something that is selected.
+    /// Whether it kills, repairs or cuts off something that is selected.
     pub fn is_on_selection(&self, now: &IntentContext<'_>) -> bool {
         let target = match self {
             Act::Kill(thing) | Act::Restart(thing) => Some(*thing),
-            Act::Do(command) => describe_command(now.world.fleet(), now.world.names(), command).target,
             Act::KillLeader => now.world.leader().map(|(leader, _)| Thing::Replica(leader.id())),
             _ => None,
         };
