@@ -300,8 +300,10 @@ pub struct Replica {
     pub paused: bool,
     /// Whether it is cut off, or its log is still being repaired after that.
     pub is_in_minority: bool,
-    /// Whether it is in the group that a partition cut off.
+    /// Whether it is in a group that a partition cut off.
     pub apart: bool,
+    /// The first replica of its group, since several can be cut off from each other.
+    pub side: Option<ReplicaId>,
 }
 
 /// A service, drawn next to the control plane and connected to it by a pipe.

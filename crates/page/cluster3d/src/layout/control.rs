@@ -175,7 +175,8 @@ pub fn links(scene: &SceneState) -> Vec<[Vec3; 2]> {
     for (index, replica) in scene.replicas.iter().enumerate() {
         let mut later = scene.replicas[index + 1..].iter().enumerate();
         let Some((skipped, next)) = later.find(|(_, other)| {
-            other.apart == replica.apart && (!has_columns || other.is_in_minority == replica.is_in_minority)
+            (other.apart, other.side) == (replica.apart, replica.side)
+                && (!has_columns || other.is_in_minority == replica.is_in_minority)
         }) else {
             continue;
         };

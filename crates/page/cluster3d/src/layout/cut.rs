@@ -43,7 +43,8 @@ pub fn walls(scene: &SceneState) -> Vec<Wall> {
         let poses: Vec<Pose> = run.iter().map(|(place, _)| place.pose).collect();
         walls.push(Wall::around(&poses, vec3(RACK.x + 0.02, 1.5, RACK.z + 0.9)));
     }
-    let mut runs = scene.replicas.chunk_by(|a, b| a.apart == b.apart).filter(|run| run[0].apart);
+    let mut runs =
+        scene.replicas.chunk_by(|a, b| (a.apart, a.side) == (b.apart, b.side)).filter(|run| run[0].apart);
     match scene.staging.formation {
         Formation::Row => walls.extend(runs.map(|run| {
             let poses: Vec<Pose> = run.iter().map(|replica| replica.pose.with_y(0.0)).collect();

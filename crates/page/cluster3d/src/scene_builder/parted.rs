@@ -15,7 +15,8 @@ pub(super) fn reference(world: &World) -> Option<Endpoint> {
     let leader = world.leader().map(|(leader, _)| Endpoint::Replica(leader.id()));
     let replicas = || world.replicas().iter().map(|replica| Endpoint::Replica(replica.id()));
     replicas().max_by_key(|from| {
-        (replicas().filter(|to| !are_partitioned(world, *from, *to)).count(), Some(*from) == leader)
+        let reaches = |to: &Endpoint| !are_partitioned(world, *from, *to);
+        (replicas().filter(reaches).count(), Some(*from) == leader, reaches(&Endpoint::Login))
     })
 }
 
