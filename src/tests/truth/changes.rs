@@ -45,7 +45,7 @@ fn each_change_is_compared_listed_and_taken_back() {
     assert_eq!(
         Vec::from_iter(listed),
         [
-            "Leader D killed: Scheduling paused 1.9 s, no job lost",
+            "Leader D killed: Scheduling paused 1.9 s, no jobs lost",
             "Rack R1 killed: 6.2 GPU-hours lost so far",
             "Load at 200%: No extra wait so far",
             "Backfill off: No extra wait so far",

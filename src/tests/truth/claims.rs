@@ -77,7 +77,7 @@ const CONTROL_PLANE: &[Claim] = &[
         let mut cores = o.world.replicas().iter().filter_map(|replica| replica.raft());
         cores.any(|core| core.status().commit < core.log().last_index())
     }),
-    ("reached *", |o, w| {
+    ("reached only *", |o, w| {
         let index = o.caption.focus.notes.iter().find_map(|note| match note.anchor {
             Anchor::Entry(_, index) => Some(index),
             _ => None,

@@ -52,15 +52,27 @@ impl Effect {
     }
 }
 
+/// Whether it kills hosts or cuts them off. Its cost is then the work lost and the time without a leader, which need no comparison.
+pub const fn silences_hosts(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::CrashNode(_)
+            | Command::CrashReplica(_)
+            | Command::Partition(_)
+            | Command::Mute(_)
+            | Command::FailLeaf(_)
+            | Command::FailFeed(_)
+    )
+}
+
 /// The indexes of the commands whose cost only a comparison can tell: the latest of each kind, newest first.
 fn worth_comparing(world: &World, acts: &[Intervention]) -> Vec<usize> {
     let mut indexes: Vec<usize> = Vec::new();
     for (index, Intervention { command, .. }) in acts.iter().enumerate().rev() {
         let is_same_kind = |later: &usize| discriminant(&acts[*later].command) == discriminant(command);
-        let is_skipped = matches!(
-            command,
-            Command::CrashNode(_) | Command::CrashReplica(_) | Command::Partition(_) | Command::Mute(_)
-        ) || indexes.iter().any(is_same_kind)
+        let is_skipped = silences_hosts(command)
+            || matches!(command, Command::Submit { .. })
+            || indexes.iter().any(is_same_kind)
             || describe_command(world.fleet(), world.names(), command).mark == Mark::Mended;
         indexes.extend((!is_skipped).then_some(index));
     }
@@ -121,10 +133,10 @@ impl Replayer {
             Reply::Progress((percent as u8).min(99))
         };
         // Replay to the action first. Both runs branch from there, and requests for earlier times reuse it.
-        if let (fork, Progress::OutOfBudget) = self.reach(earlier, since) {
+        if let (fork, Progress::OutOfBudget) = self.reach(earlier, since, since) {
             return progress(fork.now());
         }
-        let runs = [acts, earlier, &[]].map(|acts| self.reach(acts, *at));
+        let runs = [acts, earlier, &[]].map(|acts| self.reach(acts, since, *at));
         if let Some(behind) =
             runs.iter().filter(|run| run.1 != Progress::Reached).map(|run| run.0.now()).min()
         {
@@ -141,7 +153,7 @@ impl Replayer {
                 effects.push(Effect::of(action, &of_last));
             } else if spare > 0 {
                 spare -= 1;
-                match self.reach(&[&acts[..index], &acts[index + 1..]].concat(), *at) {
+                match self.reach(&[&acts[..index], &acts[index + 1..]].concat(), since, *at) {
                     (behind, Progress::OutOfBudget) => return progress(behind.now()),
                     (without, _) => {
                         effects.push(Effect::of(action, &Difference::of(&with, &without, action.at)))
@@ -153,10 +165,18 @@ impl Replayer {
         Reply::Done { last: of_last.into(), all, effects }
     }
 
-    fn reach(&mut self, acts: &[Intervention], at: SimTime) -> (World, Progress) {
-        let usable = self.checkpoints.iter().filter(|checkpoint| checkpoint.leads_to(acts, at));
-        let nearest = usable.max_by_key(|checkpoint| (checkpoint.world.now(), checkpoint.world.steps()));
-        let mut next = nearest.unwrap_or(&self.start).clone();
+    /// Advances a run's checkpoint in place, so that it doesn't push out those of the other runs. One at the `fork` is shared, and stays.
+    fn reach(&mut self, acts: &[Intervention], fork: SimTime, at: SimTime) -> (World, Progress) {
+        let usable =
+            self.checkpoints.iter().enumerate().filter(|(_, checkpoint)| checkpoint.leads_to(acts, at));
+        let nearest = usable.max_by_key(|(_, checkpoint)| (checkpoint.world.now(), checkpoint.world.steps()));
+        let mut next = match nearest {
+            None => self.start.clone(),
+            Some((_, shared)) if shared.world.now() == fork && (fork < at || shared.done != acts) => {
+                shared.clone()
+            }
+            Some((index, _)) => self.checkpoints.remove(index),
+        };
         let progress = next.advance(acts, at);
         if self.checkpoints.len() == Budget::of(&self.start.world).baseline_copies {
             self.checkpoints.remove(0);

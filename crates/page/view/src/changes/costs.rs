@@ -1,6 +1,6 @@
 //! What each of the visitor's changes has cost. A figure that can still grow ends in "so far", and any other is final.
 
-use switchyard_actions::baseline::Effect;
+use switchyard_actions::baseline::{Effect, silences_hosts};
 use switchyard_model::NodeId;
 use switchyard_sim::{Command, Intervention, NodeState, World};
 
@@ -11,11 +11,13 @@ use crate::situation::{ControlPlane, Damage, Disruption, LEAST_HOURS};
 pub struct ChangeCost {
     pub text: String,
     pub tone: Tone,
+    /// Whether it is lost work or an outage, and not the result of a comparison.
+    pub is_damage: bool,
 }
 
 impl ChangeCost {
     fn new(text: String, tone: Tone, is_live: bool) -> Self {
-        ChangeCost { text: if is_live { text + " so far" } else { text }, tone }
+        ChangeCost { text: if is_live { text + " so far" } else { text }, tone, is_damage: false }
     }
 }
 
@@ -30,23 +32,19 @@ pub(crate) struct Costs<'a> {
 impl Costs<'_> {
     /// The cost of a change. `indexes` are those of its commands among the visitor's, of which a rack's has several.
     pub(super) fn of(self, action: &Intervention, indexes: &[usize]) -> Option<ChangeCost> {
-        let can_stop_jobs = matches!(
-            action.command,
-            Command::CrashNode(_) | Command::CrashReplica(_) | Command::Partition(_) | Command::Mute(_)
-        );
-        if can_stop_jobs || self.lost_hours(indexes) > 0.0 {
+        if silences_hosts(&action.command) || self.lost_hours(indexes) > 0.0 {
             Some(self.of_fault(action, indexes))
         } else {
             self.compared(action)
         }
     }
 
-    /// Whether the change is a fault that is over, but whose cost remains.
-    pub(super) fn outlasts_repair(self, indexes: &[usize]) -> bool {
-        self.lost_hours(indexes) > 0.0 && self.disruptions(indexes).all(|one| one.ended.is_some())
+    /// Whether these commands' fault is over, even if a later one is the same.
+    pub(super) fn is_over(self, indexes: &[usize]) -> bool {
+        self.disruptions(indexes).all(|one| one.ended.is_some())
     }
 
-    fn lost_hours(self, indexes: &[usize]) -> f64 {
+    pub(super) fn lost_hours(self, indexes: &[usize]) -> f64 {
         indexes.iter().filter_map(|index| self.damage.by_action.get(index)).map(|loss| loss.hours).sum()
     }
 
@@ -74,13 +72,14 @@ impl Costs<'_> {
                     secs if secs < 60.0 => format!("{secs:.1} s"),
                     _ => whole_minutes(pause),
                 };
-                format!("Scheduling paused {length}, {}", lost.as_deref().unwrap_or("no job lost"))
+                format!("Scheduling paused {length}, {}", lost.as_deref().unwrap_or("no jobs lost"))
             }
             (None, Some(lost)) => lost,
             (None, None) if self.disruptions(indexes).count() > 0 => "No work lost".to_owned(),
-            (None, None) => "No pause, no job lost".to_owned(),
+            (None, None) if control.was_out_at(action.at) => "Scheduling was already paused".to_owned(),
+            (None, None) => "No pause, no jobs lost".to_owned(),
         };
-        ChangeCost::new(text, tone, is_live)
+        ChangeCost { is_damage: true, ..ChangeCost::new(text, tone, is_live) }
     }
 
     fn compared(self, action: &Intervention) -> Option<ChangeCost> {
@@ -91,8 +90,8 @@ impl Costs<'_> {
                 (format!("{} gained", gpu_hours(self.world, effect.extra_work_hours)), Tone::Good)
             }
             Tone::Plain => ("No extra wait".to_owned(), Tone::Plain),
-            Tone::Good => (format!("{} {} less wait", wait.value, wait.unit), Tone::Good),
-            _ => (format!("{} {} of extra wait", wait.value, wait.unit), Tone::Bad),
+            Tone::Good => (format!("Total wait down {} {}", wait.value, wait.unit), Tone::Good),
+            _ => (format!("Total wait up {} {}", wait.value, wait.unit), Tone::Bad),
         };
         Some(ChangeCost::new(text, tone, true))
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use switchyard_actions::fault_display;
 use switchyard_actions::resolve::{has_power, nodes_of};
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{counted, node_name, rack_name};
+use switchyard_actions::words::{counted, listed, node_name, rack_name};
 use switchyard_controls::intent::Intent;
 use switchyard_model::{NodeId, RackId, ReplicaId};
 use switchyard_sim::faults::Phase;
@@ -75,26 +75,26 @@ impl Fault {
     }
 }
 
-/// The indexes of the commands that killed a whole rack together with this one, unless only some of its nodes are back.
+/// The indexes of the kills that took down the rest of a rack together with this one, unless only some of its nodes are back.
 fn rack_kills(world: &World, actions: &[Intervention], index: usize, rack: RackId) -> Option<Vec<usize>> {
     let (nodes, at) = (nodes_of(world, rack), actions[index].at);
-    let together = actions.partition_point(|one| one.at < at)..actions.partition_point(|one| one.at <= at);
-    let kill =
-        |node: &NodeId| together.clone().rfind(|index| actions[*index].command == Command::CrashNode(*node));
+    let so_far = &actions[..actions.partition_point(|one| one.at <= at)];
+    let last_kill = |node: &NodeId| {
+        let (kill, restart) = (Command::CrashNode(*node), Command::RestartNode(*node));
+        let last = so_far.iter().rposition(|one| one.command == kill || one.command == restart)?;
+        (so_far[last].command == kill).then_some(last)
+    };
+    let mut kills: Vec<usize> = nodes.iter().map(last_kill).collect::<Option<_>>()?;
+    kills.retain(|kill| actions[*kill].at == at);
     let up = nodes.iter().filter(|node| has_power(world, Thing::Node(**node))).count();
-    nodes
-        .iter()
-        .map(kill)
-        .collect::<Option<_>>()
-        .filter(|_| nodes.len() > 1 && (up == 0 || up == nodes.len()))
+    (kills.len() > 1 && (up == 0 || up == nodes.len())).then_some(kills)
 }
 
 /// `leader` is the replica that the fault has deposed.
 fn replicas_name(replicas: &[ReplicaId], leader: Option<ReplicaId>) -> String {
-    match leader.filter(|leader| replicas.contains(leader)) {
-        Some(leader) => format!("Leader {}", leader.letter()),
-        None => letters(replicas),
-    }
+    let Some(leader) = leader.filter(|leader| replicas.contains(leader)) else { return letters(replicas) };
+    let all = [&leader].into_iter().chain(replicas.iter().filter(|id| **id != leader));
+    format!("Leader {}", listed(&Vec::from_iter(all.map(|id| id.letter().to_string()))))
 }
 
 /// What a partition cuts off, if that is only replicas or only nodes.

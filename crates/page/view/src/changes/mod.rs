@@ -106,7 +106,10 @@ impl Changes {
                 (_, Some(fault)) if fault.is_active && is_new(&fault.remedy()) => {
                     (Some((fault.label.clone(), fault.remedy())), false)
                 }
-                (_, Some(fault)) => (costs.outlasts_repair(&indexes).then_some((fault.label, None)), true),
+                (_, Some(fault)) => {
+                    let is_over = !fault.is_active || costs.is_over(&indexes);
+                    ((is_over && costs.lost_hours(&indexes) > 0.0).then_some((fault.label, None)), true)
+                }
                 (_, None) => (request(world, command), false),
             };
             let Some((label, remedy)) = labeled.filter(|(_, remedy)| is_new(remedy)) else { continue };
@@ -123,6 +126,10 @@ impl Changes {
         }
         rows.shared_sort_by_key(|row| row.is_repaired);
         Changes { rows, can_undo: true, can_repair: !repairs(world).is_empty(), is_main: false }
+    }
+
+    pub fn lists_damage(&self) -> bool {
+        self.rows.iter().flat_map(|row| &row.cost).any(|cost| cost.is_damage)
     }
 
     pub(crate) fn has_strip(&self) -> bool {

@@ -1,14 +1,13 @@
 //! Which of the visitor's actions interrupted a job, when several faults overlap.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
-use switchyard_model::{CollectTree, NodeId, SimDuration, SimTime};
-use switchyard_sim::{Command, Endpoint, Interruption, Intervention, World};
+use switchyard_actions::resolve::nodes_of;
+use switchyard_model::{CollectTree, NodeId, Placement, SimDuration, SimTime};
+use switchyard_sim::{Command, Endpoint, Intervention, World};
 
-use super::{ControlPlane, majority};
-
-/// The control plane learns of a lost job within this time after a repair or an abort.
-const REPORTED_WITHIN: SimDuration = SimDuration::from_secs(60);
+use super::{ABORT_REPORTED, ControlPlane, majority};
 
 /// A period in which an action keeps jobs from running on some nodes.
 #[derive(Clone, Debug)]
@@ -20,6 +19,8 @@ pub(crate) struct Disruption {
     pub nodes: Option<BTreeSet<NodeId>>,
     /// When jobs begin to stop. A node that is only cut off keeps running until its lease ends.
     stops_jobs_at: SimTime,
+    /// Whether no job on its nodes survives it. A broken part aborts some jobs at once, and never the others.
+    stops_all: bool,
     pub ended: Option<SimTime>,
 }
 
@@ -37,13 +38,28 @@ impl Disruption {
                 Command::Partition(side) | Command::Mute(side) => {
                     Some((cut_off(world, side), at + lease, None))
                 }
-                // A broken part aborts its jobs at once, or never.
+                Command::FailLeaf(rack) => {
+                    Some((nodes_of(world, *rack).iter().copied().collect_tree(), at + lease, None))
+                }
+                Command::FailFeed(feed) => {
+                    let nodes = world.fleet().nodes().iter().map(|node| node.id);
+                    let is_fed =
+                        |node: &NodeId| world.network().hosts().feed(Endpoint::Node(*node)) == Some(*feed);
+                    Some((nodes.filter(is_fed).collect_tree(), at, None))
+                }
                 Command::Inject(fault) => (world.fabric().zip(fault.part()))
                     .map(|(fabric, part)| (fabric.nodes_of(part).into_iter().collect_tree(), at, Some(at))),
                 _ => None,
             };
             if let Some((nodes, stops_jobs_at, ended)) = on_nodes.filter(|(nodes, ..)| !nodes.is_empty()) {
-                all.push(Disruption { action, at, nodes: Some(nodes), stops_jobs_at, ended });
+                all.push(Disruption {
+                    action,
+                    at,
+                    nodes: Some(nodes),
+                    stops_jobs_at,
+                    stops_all: ended.is_none(),
+                    ended,
+                });
             }
             if let Some(outage) = control.outage_after(world, one) {
                 all.push(Disruption {
@@ -51,6 +67,7 @@ impl Disruption {
                     at,
                     nodes: None,
                     stops_jobs_at: at + lease,
+                    stops_all: true,
                     ended: outage.until,
                 });
             }
@@ -58,22 +75,20 @@ impl Disruption {
         all
     }
 
-    /// The disruption that stopped the job first. One that had already ended comes after all that hadn't.
+    /// The disruption that first stopped a job on these nodes, whose work was lost during `period`.
     pub(super) fn behind<'a>(
         all: &'a [Self],
-        interruption: &Interruption<'_>,
-        now: SimTime,
+        placement: &Placement,
+        period: &Range<SimTime>,
     ) -> Option<&'a Self> {
-        let at = interruption.ended.unwrap_or(now);
         let suspects = all.iter().filter(|one| {
-            one.stops_jobs_at <= at.min(one.ended.unwrap_or(at))
-                && one.ended.is_none_or(|ended| interruption.ended.is_none() || at <= ended + REPORTED_WITHIN)
-                && interruption.placement.nodes().any(|node| one.affects(node))
+            let until = one.ended.unwrap_or(period.end);
+            one.stops_jobs_at <= until.min(period.end)
+                && period.start <= until
+                && (one.stops_all || period.end <= until + ABORT_REPORTED)
+                && placement.nodes().any(|node| one.affects(node))
         });
-        suspects.min_by_key(|one| match one.ended.filter(|ended| *ended < at) {
-            Some(ended) => (Some(at.since(ended)), one.stops_jobs_at),
-            None => (None, one.stops_jobs_at),
-        })
+        suspects.min_by_key(|one| one.stops_jobs_at)
     }
 
     fn affects(&self, node: NodeId) -> bool {
@@ -84,7 +99,9 @@ impl Disruption {
 fn repairs(command: &Command, fault: &Command) -> bool {
     match (command, fault) {
         (Command::RestartNode(repaired), Command::CrashNode(killed)) => repaired == killed,
-        (Command::Heal, Command::Partition(_) | Command::Mute(_)) => true,
+        (Command::RestoreLeaf(repaired), Command::FailLeaf(failed)) => repaired == failed,
+        (Command::RestoreFeed(repaired), Command::FailFeed(failed)) => repaired == failed,
+        (Command::Heal, Command::Partition(_) | Command::Mute(_) | Command::FailLeaf(_)) => true,
         (Command::HealSide(healed), Command::Partition(side) | Command::Mute(side)) => healed == side,
         _ => false,
     }

@@ -61,6 +61,10 @@ impl ControlPlane {
         self.outages.iter().rfind(|outage| outage.cause.is_some_and(is_cause))
     }
 
+    pub(crate) fn was_out_at(&self, at: SimTime) -> bool {
+        self.outages.iter().any(|outage| outage.from <= at && outage.until.is_none_or(|until| at < until))
+    }
+
     pub(crate) const fn leader(&self) -> Option<ReplicaId> {
         if let Quorum::Led(leader) = self.quorum { Some(leader) } else { None }
     }

@@ -88,7 +88,10 @@ impl Damage {
                 damage.restarts.push(Waste { units, hours: reloading.as_hours_f64() });
                 hours += reloading.as_hours_f64();
             }
-            let culprit = Disruption::behind(&disruptions, &one, now);
+            let (end, length) =
+                (one.ended.unwrap_or(now), Waste { units, hours: one.lost.as_hours_f64() }.length());
+            let start = SimTime::from_micros(end.as_micros().saturating_sub(length.as_micros()));
+            let culprit = Disruption::behind(&disruptions, one.placement, &(start..end));
             if let Some(culprit) = culprit {
                 let is_pending =
                     || world.cluster_state().job(one.job).is_some_and(|job| job.state == JobState::Pending);

@@ -4,19 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_actions::quorum::Quorum;
 use switchyard_fabric::{Health, Part};
-use switchyard_model::{CollectTree, JobId, NodeId, Rate, ReplicaId, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, NodeId, Rate, ReplicaId, SimTime};
 use switchyard_queues::Action;
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Agent, Command, Endpoint, Intervention, Op, World};
 
-use super::{Comparison, Context, Fact, NEWS_LASTS, Situation, Stage, Trouble, Victim, has_new_term};
+use super::{
+    ABORT_REPORTED, Comparison, Context, Fact, NEWS_LASTS, Situation, Stage, Trouble, Victim, has_new_term,
+};
 use crate::log_conflict::LogConflict;
 use crate::summary::RunSummary;
 
 /// The first model replicas need a leader and a scheduling pass, which is not worth a caption.
 const BOOT: SimTime = SimTime::from_secs(60);
-/// An aborted job is back in the queue within this time. One that is requeued later has another reason.
-const ABORT_REPORTED: SimDuration = SimDuration::from_secs(60);
 
 pub(super) fn choose(world: &World, now: &Situation, context: Context<'_>) -> Option<Fact> {
     // The caption would give an incident away.
@@ -84,7 +84,10 @@ impl Candidates<'_> {
     /// What is worse than the news of an action at `since`: most nodes being lost, or jobs that have been stopping since then.
     fn worse_than(&self, news: Option<&Fact>, since: SimTime) -> Option<Fact> {
         let stopping = || {
-            let victims = self.now.damage.victims.iter();
+            // A job that only waits for its launch order starts as soon as its node is back in contact.
+            let is_harmed =
+                |one: &&Victim| one.lost_hours > 0.0 || self.now.nodes.cut_off.contains(&one.lost_node);
+            let victims = self.now.damage.victims.iter().filter(is_harmed);
             self.most_urgent(victims.filter(|one| one.stage <= Stage::Requeued && one.since >= since))
         };
         self.blackout().or_else(|| match news {

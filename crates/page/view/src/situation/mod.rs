@@ -33,6 +33,8 @@ use crate::summary::RunSummary;
 
 /// How long the caption keeps reporting an action or a job's recovery.
 const NEWS_LASTS: SimDuration = SimDuration::from_secs(1_800);
+/// An aborted job is back in the queue within this time. One that is requeued later has another reason.
+const ABORT_REPORTED: SimDuration = SimDuration::from_secs(60);
 
 /// What the situation depends on besides the world.
 #[derive(Clone, Copy, Debug)]
