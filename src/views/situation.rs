@@ -2,7 +2,7 @@
 //!
 //! The caption, its labels and the metrics describe the same instant, and update ten times per second. A sentence
 //! leaves as soon as it stops being true, so unless the visitor has chosen a speed, the clock slows down until a
-//! short-lived one has been read, at four words a second. While you select text in the caption, the run plays in real time. After 30 simulated
+//! short-lived one has been read, at four words a second. Likewise, the run plays in real time while text in the caption is selected. After 30 simulated
 //! minutes, a finished recovery gives way to whatever is still broken.
 //!
 //! The scene, the metrics and the captions all learn which GPUs are stuck from `World::stalls`.

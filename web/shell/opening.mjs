@@ -13,7 +13,7 @@ const CARDS = {
   replay: { title: 'Opening link', about: 'This simulation starts partway through a workload.', buttons: { cancel: 'Cancel' } },
   progress: { title: 'Starting the simulation', about: 'Fast-forwarding to the moment at which it opens.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
   trace: {
-    title: 'This link needs the files of its run',
+    title: 'This link needs the original files',
     about: 'Links don’t contain traces or cluster files. Open the same files to continue. They stay in this browser.',
     buttons: { pick: 'Choose file', cancel: 'Cancel' },
   },

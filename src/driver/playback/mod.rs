@@ -186,7 +186,7 @@ impl Playback {
     }
 
     /// Sets a speed that holds if `is_chosen`, and that captions may otherwise lower.
-    pub(super) fn request_speed(&mut self, speed: f64, is_chosen: bool) {
+    pub(crate) fn request_speed(&mut self, speed: f64, is_chosen: bool) {
         self.set_speed(speed);
         self.is_chosen = is_chosen;
     }

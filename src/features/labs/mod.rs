@@ -350,7 +350,7 @@ fn direct(
             Effect::Hurry(at) => playback.hurry_to(at, true),
             Effect::Pause => playback.halt(),
             Effect::Play { speed, until } => {
-                playback.set_speed(speed);
+                playback.request_speed(speed, false);
                 playback.play_until(until);
                 if simulation.world().now() > SimTime::ZERO {
                     simulation.slow_down_with_pre_votes();

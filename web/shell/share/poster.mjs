@@ -38,13 +38,13 @@ export async function savePoster(box, state) {
   // A transparent background suits both a light and a dark page, but Side by side's headings need their own.
   const isTransparent = format === 'webp' && new URLSearchParams(state).get('scene') !== 'compare';
   const settings = { ...SIZE, is_transparent: isTransparent, has_captions: false, frame_ms: 0 };
-  await new Promise((resolve, reject) => {
+  const drawn = new Promise((resolve, reject) => {
     frame.addEventListener('pagehide', () => reject(new Error('The preview was closed.')));
     frame.switchyardShell.studio.drawFrames(canvas, settings, { count: 1, signal: new AbortController().signal }).then(resolve, reject);
   });
+  await drawn.finally(() => element.isConnected && element.setState(state));
   roundOpacity(canvas);
   download(posterName(state), await new Promise((resolve) => canvas.toBlob(/** @type {BlobCallback} */ (resolve), `image/${format}`, QUALITY)));
-  await element.setState(state);
 }
 
 /** @param {HTMLCanvasElement} canvas */

@@ -44,7 +44,11 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('k'), Intent::KillLeader, "Kill the leader"),
     row(Key::Char('a'), Intent::OpenMenu, "Open the actions menu for the selection"),
     row(Key::Char('x'), Intent::KillOrRestartSelected, "Kill or restart the selection"),
-    row(Key::Char('p'), Intent::PartitionDuringWrite, "Cut off the selection, or else the leader"),
+    row(
+        Key::Char('p'),
+        Intent::PartitionDuringWrite,
+        "Cut off the selection, or the leader if nothing is selected",
+    ),
     row(Key::Char('c'), Intent::TakePen(Some(CutDirection::Both)), "Draw a network partition"),
     row(Key::Char('h'), Intent::Heal, "Heal the network"),
     row(Key::Char('b'), Intent::ToggleBackfill, "Turn backfill on or off"),

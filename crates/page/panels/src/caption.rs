@@ -35,12 +35,12 @@ fn has_about(view: &PageView, caption: &Caption) -> bool {
 fn about_button(ctx: &Context, view: &PageView, lab: Option<LabLink>) -> Element {
     let button = group("button.about", [Icon::Info.html()]).set("aria-label", ABOUT).set("title", ABOUT);
     Menu::card(MenuId::About, ABOUT).opened_by(ctx, button, || {
-        let mut parts = vec![text("h3", ABOUT), text("p", &view.scene.about)];
+        let mut parts = Vec::from_iter(lab.map(lab_link));
         if let Some(legend) = &view.metrics.legend {
             let choices = group("div.inline", comparison_items(view));
             parts.extend([text("h3", "The charts"), text("p", legend), choices]);
         }
-        parts.extend(lab.map(lab_link));
+        parts.extend([text("h3", ABOUT), text("p", &view.scene.about)]);
         parts
     })
 }

@@ -17,7 +17,7 @@ use crate::tab::TabView;
 use crate::ui_colors::UiColors;
 
 /// The list has room for two rows, and for one more from each of these page heights on. The rest are in a menu.
-const ROW_HEIGHTS: [f32; 2] = [690.0, 800.0];
+const ROW_HEIGHTS: [f32; 2] = [760.0, 850.0];
 
 impl PageView {
     /// Leaves one control gold. Details and the caption come first, then the scene's controls, and then Repair all.
@@ -50,11 +50,11 @@ pub(crate) fn list(ctx: &Context, view: &PageView) -> Element {
         let button = Control::new(&format!("{} more", more.len()), Look::Quiet).with_menu().html();
         Menu::new(MenuId::MoreChanges, "More changes").opened_by(ctx, button, || rows(ctx, more))
     });
-    let none =
-        if changes.can_undo { "None are still in effect." } else { "Each one is listed here with its cost." };
+
     let heading = group("div.heading", [text("p", heading(view))]).with(more);
-    let rows = group("div.rows", rows(ctx, shown)).with(shown.is_empty().then(|| text("p.muted", none)));
-    let parts = [heading, rows].into_iter().chain(changes.can_undo.then(|| buttons(changes)));
+    let rows = group("div.rows", rows(ctx, shown))
+        .with(shown.is_empty().then(|| text("p.muted", "None are still in effect.")));
+    let parts = changes.can_undo.then(|| [heading, rows, buttons(changes)]).into_iter().flatten();
     group("div.changes", parts).set("--rows", most).set("data-key", "changes")
 }
 

@@ -22,20 +22,20 @@ pub(crate) fn metrics(ui: &Ui, page: &PageView, place: MetricsPlace, has_changes
     let third =
         third_number(view).map(|number| cost(number, number.about)).or_else(|| view.down.map(nodes_down));
     let progress =
-        page.baseline_progress.map(|percent| text("p", format!("Computing the comparison: {percent}%")));
+        page.baseline_progress.map(|percent| text("p.comparing", format!("Comparing: {percent}%")));
     let column = group("div.metrics.column", charts(ui, view)).with(third).with(progress);
     let column = column.set_some("data-large", is_large.then_some(""));
     if is_large && has_changes && page.lab.is_none() {
         return column.with([changes::list(ctx, page)]);
     }
     column
-        .with(view.changes.can_undo.then(|| changes::latest(ctx, &view.changes)))
+        .with(page.lab.is_none().then(|| changes::latest(ctx, &view.changes)))
         .with(has_changes.then(|| changes::menu_button(ctx, page)).flatten())
 }
 
 /// The number that follows the two charts. The cost of the visitor's own fault is listed with that change instead.
 fn third_number(view: &MetricsView) -> Option<&Cost> {
-    let cost = view.cost.as_ref().filter(|_| view.is_about_fault && !view.changes.can_undo);
+    let cost = view.cost.as_ref().filter(|_| view.is_about_fault && !view.changes.lists_damage());
     cost.or(view.model_replicas.as_ref())
 }
 

@@ -22,14 +22,20 @@ pub(crate) fn figure(label: &str, value: &str, tone: Tone) -> Element {
 
 /// A metric with the other run's value and its `chart`. `other` names that run.
 pub(crate) fn metric(metric: &Metric, other: &str, chart: Element) -> Element {
-    let note = metric.note.as_ref().map_or(String::new(), |note| format!(" (+{note})"));
+    let note = metric.note.as_ref().map(|note| format!("+{note}"));
     let split =
         metric.split.as_ref().map_or(String::new(), |[working, stuck]| format!(" ({working}, {stuck})"));
     let compared = metric.baseline.as_ref().map(|value| format!("{value} {other}"));
     let spoken = compared.as_ref().map_or(String::new(), |compared| format!(", or {compared}"));
-    let figure = figure(&format!("{}{note}", metric.label), &metric.value, Tone::Plain);
-    let figure = figure.with([unseen(format!("{split}{spoken}"))]).set("title", &metric.about);
-    let compared = text("span.other-run", compared.unwrap_or_default()).set("aria-hidden", true);
+    let spoken_note = note.as_ref().map_or(String::new(), |note| format!(" ({note})"));
+    let figure = figure(&metric.label, &metric.value, Tone::Plain);
+    let figure = figure.with([unseen(format!("{spoken_note}{split}{spoken}"))]).set("title", &metric.about);
+    // While jobs aren't being accepted, the comparison would make an outage look like a shorter queue.
+    let compared = match note {
+        Some(note) => text("span.other-run.left-out", note),
+        None => text("span.other-run", compared.unwrap_or_default()),
+    }
+    .set("aria-hidden", true);
     group("div.metric", [figure, compared, chart]).set("data-key", &metric.label)
 }
 

@@ -113,7 +113,7 @@ fn of_hosts(world: &World, thing: Thing, commands: impl IntoIterator<Item = Comm
     let is_leader = world.leader().is_some_and(|(leader, _)| thing == Thing::Replica(leader.id()));
     let mut acts = vec![
         act(Intent::Kill(thing), if is_leader { "Kill the leader" } else { "Kill" }),
-        act(Intent::Restart(thing), "Restart"),
+        act(Intent::Restart(thing), "Repair"),
     ];
     if let Ok(side) = side_of(world, thing) {
         acts.push(act(Intent::Partition(side.iter().copied().collect()), "Isolate"));
@@ -140,7 +140,7 @@ fn rack_of(world: &World, node: NodeId) -> Option<MenuGroup> {
     let rack = Thing::Rack(world.fleet().node(node)?.rack);
     let power = match has_power(world, rack) {
         true => (Intent::Kill(rack), "Kill rack"),
-        false => (Intent::Restart(rack), "Restart rack"),
+        false => (Intent::Restart(rack), "Repair rack"),
     };
     Some(group(thing_name(world, rack), vec![power]))
 }
@@ -252,7 +252,7 @@ mod tests {
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
         assert_eq!(
             words(&world, node),
-            [&["Restart", "Heal partition", "Resume", "Zoom in", "Open node", "Kill rack"][..], &silent]
+            [&["Repair", "Heal partition", "Resume", "Zoom in", "Open node", "Kill rack"][..], &silent]
                 .concat()
         );
     }

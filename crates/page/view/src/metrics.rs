@@ -84,7 +84,7 @@ pub struct MetricsView {
     pub down: Option<(u64, u64)>,
     /// What the dashed line is.
     pub legend: Option<String>,
-    /// The other run's name, such as "without your changes". It is empty if there is none.
+    /// The other run's name, such as "without your changes". It is empty if there is none, or if that is far behind.
     pub other: String,
     /// The name of each run that the visitor can compare with, in the order of `Reference::ALL`. The page fills them in.
     pub references: Vec<String>,
@@ -127,6 +127,7 @@ impl MetricsView {
         let compared = comparison.map_or(&[][..], |comparison| &comparison.baseline.courses()[1].recent);
         let first = compared.partition_point(|load| load.at <= now.history[0].at).saturating_sub(1);
         let (shown, other) = (series(&now.history), series(&compared[first..]));
+        let is_current = comparison.is_some_and(|comparison| !comparison.is_behind);
         let count = |count: u32, state| format!("{} {state}", grouped(count.into()));
         let split = (now.load.stuck > 0)
             .then(|| [count(now.load.working, "working"), count(now.load.stuck, "stuck")]);
@@ -139,7 +140,7 @@ impl MetricsView {
                 value: latest(&shown).unwrap_or_default(),
                 note: (quantity == Quantity::Pending && now.unaccepted > 0)
                     .then(|| count(now.unaccepted as u32, "not accepted")),
-                baseline: latest(&other).filter(|other| Some(other) != latest(&shown).as_ref()),
+                baseline: latest(&other).filter(|other| is_current && Some(other) != latest(&shown).as_ref()),
                 split: split.clone().filter(|_| quantity == Quantity::Utilization),
                 sparkline: sparkline(world, &shown, &other, quantity),
             }
@@ -179,7 +180,7 @@ impl MetricsView {
                 }
                 false => format!("{legend}."),
             }),
-            other: name,
+            other: if is_current { name } else { String::new() },
             running: grouped(world.counts().running.into()),
             failed: outcomes.failed + outcomes.timed_out,
             invariants: crate::invariants::holding(world),

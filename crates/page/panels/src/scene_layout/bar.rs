@@ -15,6 +15,8 @@ use crate::page::ActionsPlace;
 
 /// A single row on a narrower page has short labels, and leaves the [`menu_sliders`] to the cluster's settings.
 const ROOMY: f32 = 800.0;
+/// The ordinary cluster needs more, because its row also has the speed.
+const ROOMY_FOR_CLUSTER: f32 = 1_000.0;
 /// On a narrower page, more than three segments become a menu.
 const MANY_SEGMENTS: f32 = 1_000.0;
 /// In two rows, a longer label is replaced by its short form.
@@ -35,8 +37,9 @@ const fn minor_slider(control: &SceneControl) -> Option<&Choice> {
 /// In two rows, a main control that comes first has a row to itself.
 pub(crate) fn controls(ctx: &Context, scene: &SceneView, place: ActionsPlace, out: &mut Outbox) -> Element {
     let has_two_rows = place == ActionsPlace::TwoRowsAbove;
-    let is_tight = !has_two_rows && ctx.content_rect().width() < ROOMY;
     let is_cluster = scene.name.is_none();
+    let is_tight =
+        !has_two_rows && ctx.content_rect().width() < if is_cluster { ROOMY_FOR_CLUSTER } else { ROOMY };
     let all = scene.controls.iter().enumerate();
     let shown = all
         .filter(|(_, control)| !(is_tight || is_cluster && has_two_rows) || minor_slider(control).is_none());

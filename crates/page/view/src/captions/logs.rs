@@ -24,7 +24,7 @@ pub(super) fn stranded_note(world: &World) -> Option<Note> {
     let decision = EntryLabel::of(world, holder.raft()?.log().entry(conflict.index)?);
     let (needed, reached) = (majority(world).0, conflict.holders.len());
     let text =
-        format!("“{}{}” needs {needed} replicas, and reached {reached}.", decision.action, decision.job);
+        format!("“{}{}” needs {needed} replicas, but reached only {reached}.", decision.action, decision.job);
     note(world, &conflict, Tone::Bad, text)
 }
 

@@ -90,9 +90,7 @@ impl<'a> Subject<'a> {
         let (at, node, verb) =
             kills.clone().chain(failures).max_by_key(|&(at, node, _)| (Some(node) == preferred, at))?;
         let name = match self.thing {
-            Thing::Rack(_) if kills.filter(|kill| kill.0 == at).count() == self.ids.len() => {
-                self.short.clone()
-            }
+            Thing::Rack(_) if kills.filter(|kill| kill.0 == at).count() > 1 => self.short.clone(),
             _ => node_name(world.fleet(), node),
         };
         let text = format!("{name} {verb} at {}", minute(at, world.now()));

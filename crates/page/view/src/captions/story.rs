@@ -71,6 +71,7 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
             describe_command(world.fleet(), world.names(), &one.command).mark == Mark::Mended
         };
         let done = match now.action.iter().rev().take_while(is_repair).count() {
+            2.. if now.is_visitors && !now.changes.can_repair => "You repaired everything.".to_owned(),
             repairs @ 2.. if now.is_visitors => format!("You repaired {repairs} faults."),
             _ if now.is_visitors
                 && let Command::SetArrivalRate(rate) = last.command =>

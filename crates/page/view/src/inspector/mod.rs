@@ -235,7 +235,7 @@ impl InspectorView {
 
     /// Kill or restart, and isolate or heal.
     fn add_host_actions(&mut self, world: &World, is_cut: bool) {
-        let power = if has_power(world, self.thing) { "Kill" } else { "Restart" };
+        let power = if has_power(world, self.thing) { "Kill" } else { "Repair" };
         self.acts.push(act(Intent::KillOrRestartSelected, power));
         self.acts.push(act(Intent::CutSelected, "Isolate"));
         if is_cut {

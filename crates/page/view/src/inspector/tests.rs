@@ -95,7 +95,7 @@ fn a_silent_node_is_unknown_before_it_is_down() {
     pass(&mut world, 60);
     let last = view(&world, Thing::Node(NodeId(0)));
     assert_eq!(last.chips[0].words, "down");
-    assert!(last.acts.iter().any(|act| act.words == "Restart" && act.key.as_deref() == Some("X")));
+    assert!(last.acts.iter().any(|act| act.words == "Repair" && act.key.as_deref() == Some("X")));
 }
 
 #[test]
