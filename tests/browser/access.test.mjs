@@ -104,7 +104,7 @@ test('on the smallest phone, no button is smaller than 24 pixels', async (t) => 
   }
 });
 
-test('the focus follows Tab, goes into a dialog and back, and sliders and shortcuts work from it', FULL, async (t) => {
+test('the focus follows Tab, goes into a dialog and back, and menus and shortcuts work from it', FULL, async (t) => {
   const visited = await visitReady(t);
   const { page } = visited;
   await visited.key('Tab');
@@ -134,15 +134,13 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
     assert.match(await focused(visited), new RegExp(`^${next}`), 'the axes of the charts are no stops');
   }
   await activate(visited, 'button', /^Speed/);
-  const speed = page.getByRole('slider', { name: 'Speed' });
-  await speed.fill('6');
-  await visited.until('real time', (state) => state.speed === 1);
+  await page.getByRole('button', { name: '1× real time' }).waitFor();
+  await page.keyboard.press('ArrowUp');
+  assert.equal(await focused(visited), 'button 10×');
+  await page.keyboard.press('Enter');
+  await visited.until('the chosen speed', (state) => state.speed === 10);
   await visited.frames(3);
-  await page.keyboard.press('ArrowRight');
-  assert.equal(await focused(visited), 'slider Speed');
-  assert.equal(await speed.getAttribute('aria-valuetext'), '3×');
-  await page.keyboard.press('Escape');
-  assert.equal(await focused(visited), 'button Speed: 3×');
+  assert.equal(await focused(visited), 'button Speed: 10×');
   await page.keyboard.press('Escape');
   assert.match(await focused(visited), /^application/);
   await page.keyboard.press('Space');

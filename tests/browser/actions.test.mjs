@@ -37,15 +37,13 @@ test('every action shows its cost and can be undone', async (t) => {
 
     assert.equal((await visited.runTo(START + 240)).requeued, 0);
     await visited.untilNote(/^Job 7 is waiting for n13$/);
-    await visited.untilText(/Lost work: 7\.\d GPU-hours.*\n.*\nGPU utilization: 88% \(224 working, 32 stuck\)/, 'Metrics');
+    await visited.untilText(/GPU utilization: 88% \(224 working, 32 stuck\).*Node n13 killed.*\b7\.\d GPU-hours lost so far/s, 'Metrics');
 
     assert.equal((await visited.runTo(START + 360)).requeued, 1);
     await visited.untilCaption(/^Node n13 is down, so job 7 has to start over\. The job never saved its progress\.$/);
     await visited.untilNote(/^Job 7 requeued at 00:1[45]$/);
-    const [, hours, gpus, minutes] = await visited.untilText(/^Lost work: ([\d.]+) GPU-hours\. (\d+) GPUs × ([\d.]+) min, no checkpoint$/m, 'Metrics');
-    assert.ok(Number(gpus) > 8, 'the job spans several nodes');
-    // Both the hours and the minutes are rounded to tenths.
-    assert.ok(Math.abs((Number(gpus) * Number(minutes)) / 60 - Number(hours)) < 0.1, 'GPUs times minutes gives the GPU-hours');
+    // 32 GPUs, from the first minute until the requeue at 00:15.
+    await visited.untilText(/Node n13 killed.*\b7\.[6-9] GPU-hours lost$/ms, 'Metrics');
     await visited.settle();
     await visited.keepPicture('node-killed');
     await assertUndone(START);
@@ -60,7 +58,7 @@ test('every action shows its cost and can be undone', async (t) => {
     assert.notEqual(won.leader, before.leader);
     assert.ok(won.captions.title.startsWith(`Replica ${won.leader} `));
     await visited.untilNote(/^New leader$/);
-    await visited.untilText(/^Scheduling paused: [\d.]+ seconds\. A real Slurm cluster's pause would differ/m, 'Metrics');
+    await visited.untilText(/Leader D killed.*Scheduling paused [\d.]+ s, no jobs lost$/ms, 'Metrics');
 
     await visited.act({ seek: { secs: won.now_micros / 1e6 - 0.002 } });
     await visited.untilCaption(/^A replica is requesting votes to become leader\./);
@@ -74,26 +72,28 @@ test('every action shows its cost and can be undone', async (t) => {
     const cut = await visited.untilCaption(/^The larger side of the split has no leader/);
     await visited.runTo(690);
     const minority = await visited.untilCaption(/^The majority elected [ABC] and moved on without D and E\./);
-    await visited.untilNote(/entry 132 reached only 2 replicas/);
-    await visited.press('Heal: Network partitioned', 'Metrics');
+    await visited.untilNote(/^“.* job \d+” needs 3 replicas, but reached only 2\.$/);
+    await visited.press('Repair: Leader D and E cut off', 'Metrics');
     await visited.runTo(692);
     await visited.untilCaption(/^Replicas D and E dropped their conflicting entry/);
     await visited.act('undo');
     await visited.until('the partition is back', (state) => state.partitions === 1);
 
-    await visited.press('Partition the network');
+    await visited.press('More ways to partition');
+    await visited.press('Cut off a rack');
     await visited.untilCaption(/^Rack R1 is cut off, but its jobs keep running\./);
     await visited.runTo(1020);
     const rack = await visited.untilCaption(/^Rack R1 stayed cut off and stopped its jobs\./);
     assert.deepEqual(rack.nodes.filter((node) => node.fenced).map((node) => node.name), ['n01', 'n02', 'n03', 'n04']);
-    await visited.untilText(/^Lost work: [\d.]+ GPU-hours/m, 'Metrics');
+    await visited.untilText(/Rack R1 cut off.*\d GPU-hours lost$/ms, 'Metrics');
 
-    await visited.press('Partition the network');
-    await visited.untilCaption(/^All 32 nodes are cut off, but their jobs keep running\./);
+    await visited.press('More ways to partition');
+    await visited.press('Cut off every node');
+    await visited.untilCaption(/^All 32 nodes are cut off from the leader\./);
     await visited.runTo(1380);
     const all = await visited.untilCaption(/^All 32 nodes stayed cut off and stopped their jobs\./);
     assert.equal(all.busy, 0);
-    assert.deepEqual([minority, rack, all].map((state) => [state.partitions, ...state.violations]), [[1], [1], [1]], 'one wall at a time');
+    assert.deepEqual([minority, rack, all].map((state) => [state.partitions, ...state.violations]), [[1], [2], [3]], 'the cuts add up');
     await assertUndone(1020, 690, cut.now_micros / 1e6);
   });
 
@@ -107,11 +107,20 @@ test('every action shows its cost and can be undone', async (t) => {
     const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
     assert.equal(baseline?.without.digest, untouched.digest);
     await visited.untilCaption(/^By 00:\d\d, \d+ jobs were pending\. With backfill, only \d+ would have been\./);
-    await visited.untilText(new RegExp(`Pending jobs: ${pending}, or ${untouched.pending} with backfill\n`), 'Metrics');
+    await visited.untilText(new RegExp(`Pending jobs: ${pending}, or ${untouched.pending} without your changes\n`), 'Metrics');
+    await visited.untilText(/Total wait up [\d.]+ hours so far/, 'Metrics');
     await visited.press('Close the strip');
     await visited.press('Show the gap: Backfill off');
-    await visited.untilText(/Job \d+ gets \d+ nodes/, 'Scene chart');
+    await visited.untilText(/Job \d+ gets \d+ node/, 'Scene chart');
     await assertUndone(START);
+  });
+
+  await t.test('a double-click acts once', async () => {
+    await visited.pauseAt(START);
+    await visited.page.getByRole('button', { name: 'Kill a node' }).dblclick();
+    await visited.untilCaption(/^Node n13 is down/);
+    await visited.frames(5);
+    assert.equal((await visited.state()).nodes.filter((node) => !node.up).length, 1);
   });
   assertNoErrors(visited);
 });

@@ -16,7 +16,7 @@ const ARTICLE = `<meta name="viewport" content="width=device-width"><script src=
 const [COLUMN, PHONE] = [{ width: 660, height: 720 }, { width: 360, height: 680 }];
 /** Each scene's main control, and the label of its result. @type {Record<string, RegExp[]>} */
 const ESSENTIALS = {
-  cluster: [/^Kill a node/, /^Pending jobs/],
+  cluster: [/^Kill (a )?node/, /^Pending jobs/],
   llama3: [/^Checkpoint every/, /^GPU-hours lost/],
   inference: [/^Scale up early/, /^Demand served/],
   raft: [/^Next timer/, /^Deliver all/],

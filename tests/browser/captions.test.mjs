@@ -62,7 +62,7 @@ test('a partition is explained on a phone and in a small frame', async (t) => {
   await visited.untilNote(/^R1 cut off$/);
   await visited.page.setViewportSize({ width: 800, height: 450 });
   await visited.runTo(920);
-  await captioned(visited, /^Rack R1 stayed cut off and stopped its jobs\. .* never saved/);
+  await captioned(visited, /^Rack R1 stayed cut off and stopped its jobs\. Any work that wasn't saved is lost/);
   assertNoErrors(visited);
 });
 

@@ -42,7 +42,7 @@ test('the check fails the one scene that a device doesn’t draw, reports the sl
       },
     });
   });
-  assert.deepEqual(report.match(/^(PASS|SLOW|FAIL|SKIP)/gm)?.join(' '), 'PASS PASS FAIL SLOW SLOW SLOW SLOW SLOW PASS', report);
+  assert.deepEqual(report.match(/^(PASS|SLOW|FAIL|SKIP)/gm)?.join(' '), 'PASS PASS FAIL SLOW SLOW SLOW SLOW SLOW PASS PASS', report);
   assert.match(report, /Graphics: .*SwiftShader.*version \d.*16,384 GPUs: (under )?\d+ fps/s);
 });
 

@@ -119,7 +119,7 @@ test('selecting a node explains it, panels keep their clicks', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=1800&paused=1' });
   await visited.settle();
   await visited.page.keyboard.down('Shift');
-  await visited.click(566, 200);
+  await visited.click(430, 235);
   await visited.page.keyboard.up('Shift');
   const { selected: found } = await visited.untilCaption(/\bn\d\d\b/);
   assert.notEqual(found, null, 'something in the middle of the scene can be selected');

@@ -15,7 +15,7 @@ useBrowser();
 
 const SIZE = { width: 512, height: 640 };
 /** @type {[number, number]} */
-const NODE = [288, 274];
+const NODE = [278, 226];
 /** @type {[number, number]} */
 const PLAY_BUTTON = [34, 615];
 

@@ -157,13 +157,14 @@ test('with mouse and keys', async (t) => {
     await figure.act('dismiss');
   });
 
-  await t.test('the bar leads to full screen, and to the same state in the full page', async () => {
+  await t.test('the bar leads to full screen, or else to the same state in the full page', async () => {
     await figure.press('Full screen');
     await page.waitForFunction(() => document.fullscreenElement !== null);
     await figure.press('Exit full screen');
     await page.waitForFunction(() => document.fullscreenElement === null);
-    // As a sandbox without popups answers.
+    // As in a sandbox that allows neither full screen nor popups.
     await frame.evaluate(() => {
+      Object.defineProperty(document, 'fullscreenEnabled', { value: false });
       window.open = (address) => {
         document.title = String(address);
         return null;

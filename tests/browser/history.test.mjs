@@ -143,6 +143,7 @@ test('a demonstration plays from its address, and Back undoes it', FULL, async (
   await visited.untilCaption(/is down/);
   await visited.press('Back');
   await arrive(visited, 'Present', /present=menu$/);
+  await visited.press('Demos');
   await visited.press('Node failure');
   await arrive(visited, 'Node failure demo', /present=node-failure$/);
   assert.doesNotMatch(visited.page.url(), /crash/);
@@ -161,9 +162,11 @@ test('each action links to its lab, even on a phone', FULL, async (t) => {
     await visited.frames(2);
     await visited.until('the start', (state) => state.now_micros === 600e6 && !state.playing);
     await visited.act(action);
+    await visited.tapControl('About this model');
     await visited.page.locator(`a[href^="#v=1&lab=${lab}."]`).waitFor();
+    if (lab !== 'backfill') await visited.key('Escape');
   }
-  await visited.tapControl('Try the lab');
+  await visited.tapControl('Lab: Backfill');
   await arrive(visited, 'Backfill', /lab=backfill/);
   assertNoErrors(visited);
 });

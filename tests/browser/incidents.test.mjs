@@ -169,7 +169,7 @@ test("the list begins one; the manual's file plays when it is dropped, and its m
 });
 
 test('without its rule the reaper hurts healthy jobs, and the baseline shows none hurt', FULL, async (t) => {
-  const visited = await visitReady(t);
+  const visited = await visitReady(t, { hash: 'v=1&scene=cluster' });
   await visited.act('pause');
   await visited.key('0');
   await visited.untilText(/Which failure stops jobs from starting/, CAPTION);

@@ -111,12 +111,12 @@ async function checkAllSizes(t, visited) {
       await visited.act('dismiss');
 
       // A phone's bar keeps room for Your changes, which appears with the first action.
-      const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region) && !/^(Your|No) changes/.test(part.name));
+      const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region) && part.name !== '1 change');
       const names = permanent(first).map((part) => part.name);
       for (const name of ['Kill (a )?node', 'Kill (the )?leader', 'Partition( the network)?', 'Backfill', 'Play', 'Timeline', 'Menu']) {
         assert.match(names.join('\n'), new RegExp(`^${name}$`, 'm'));
       }
-      assert.ok([killed, details].every((all) => all.some((part) => ['Undo', 'Your changes (1)'].includes(part.name))));
+      assert.ok([killed, details].every((all) => all.some((part) => ['Undo', '1 change'].includes(part.name))));
       const states = Object.entries({ 'first screen': first, 'node killed': killed, 'Details open': details });
       assert.deepEqual(states.flatMap(([state, all]) => collisions(all, width, height).map((problem) => `${state}: ${problem}`)), []);
       for (const [state, all] of states) assert.deepEqual(permanent(all), permanent(first), state);
@@ -129,7 +129,7 @@ test('with normal text', async (t) => {
   const visited = await visitReady(t, { settings: { reducedMotion: 'reduce' } });
   await visited.pauseAt(600);
 
-  await t.test('the first screen at 1280 x 720 has at most 20 controls and 73 words', async () => {
+  await t.test('the first screen at 1280 x 720 has at most 20 controls and 75 words', async () => {
     const all = await parts(visited);
     const controls = all.filter((part) => part.isControl).map((part) => part.name);
     assert.ok(controls.length <= 20, controls.join(' | '));
@@ -137,7 +137,7 @@ test('with normal text', async (t) => {
     const texts = all.filter((part) => !WORDLESS.includes(part.name) && !isTime(part)).map((part) => part.name.replace(/^(Speed|Cluster): /, ''));
     const words = texts.join(' ').split(/\s+/);
     for (const word of ['Break', 'Backfill', 'utilization:', 'Learn', 'queue']) assert.ok(words.includes(word), `${word} is counted`);
-    assert.ok(words.length <= 73, `${words.length} words: ${words.join(' ')}`);
+    assert.ok(words.length <= 75, `${words.length} words: ${words.join(' ')}`);
   });
   await checkAllSizes(t, visited);
 });

@@ -15,8 +15,8 @@ const FRAME_MS = 200;
  * A page with a leader whose frames come only when they are asked for.
  * @param {import('node:test').TestContext} t
  */
-async function slowPage(t) {
-  const visited = await visit(t, { prepare: holdClock });
+async function slowPage(t, hash = '') {
+  const visited = await visit(t, { prepare: holdClock, hash });
   const { page } = visited;
   while (!(await page.evaluate(() => document.documentElement.dataset.ready === '1'))) await tick(page, 1, FRAME_MS);
   const afterFrames = async (count = 1) => {
@@ -42,7 +42,7 @@ test('at five frames a second an election takes eight to ten seconds, and its vo
 });
 
 test('what is typed within one frame of the terminal’s key goes to the terminal', FULL, async (t) => {
-  const { visited, afterFrames } = await slowPage(t);
+  const { visited, afterFrames } = await slowPage(t, 'v=1&scene=cluster');
   // The second time the terminal is open already.
   for (const job of [36, 38]) {
     await visited.page.keyboard.type('5kubectl get pods\nscanc');

@@ -21,6 +21,9 @@ test('Present enlarges the page, and a clicker goes through an election in both 
   await visited.page.setViewportSize({ width: 1920, height: 1080 });
   const before = await visited.state();
   await visited.key('z');
+  await visited.untilText(/Pending jobs.*GPU utilization/s, 'Metrics');
+  await visited.locate('Kill a node');
+  await visited.press('Demos');
   await visited.press('Leader election');
   await visited.untilCaption(/is down/);
   const box = await visited.page.getByRole('button', { name: 'Next', exact: true }).boundingBox();
@@ -53,7 +56,7 @@ test("the lesson plans' links open what they name, and the partition heals", asy
   await turn(visited, 'PageDown', /logs differ/);
   await turn(visited, 'PageDown', /D and E follow ., whose log replaces their uncommitted entry/);
   await visited.key('PageDown');
-  await visited.locate('Quorums');
+  await visited.locate('Demos');
   assert.doesNotMatch(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), /&[iz]=/);
 
   const plans = await Promise.all(['raft', 'scheduling'].map((name) => readFile(new URL(`../../docs/teach/lesson-${name}.md`, import.meta.url), 'utf8')));

@@ -45,7 +45,7 @@ test('on a phone, the choices in the NVL72 scene and a failure survive a reload'
   await visited.ready();
   assert.equal((await opened(visited)).digest, digest);
   await visited.untilNote(/NVSwitch failed/);
-  await visited.press('Your changes (1)');
+  await visited.press('1 change');
   await visited.press('Undo');
   await visited.untilText(/In one rack, it would finish 9 min sooner/);
   assertNoErrors(visited);

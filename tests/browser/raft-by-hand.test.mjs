@@ -50,6 +50,7 @@ test('typed logs, a previewed refusal, Undo, a link and a slide', async (t) => {
 
 test('a clicker goes through Figure 8 in both directions, and Play finishes it', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=cluster&paused=1&present=menu' });
+  await visited.press('Demos');
   await visited.press('Figure 8');
   await visited.untilCaption(/\(a\)/);
   for (const [key, panel] of [['PageDown', 'b'], ['PageDown', 'c'], ['PageUp', 'b']]) {

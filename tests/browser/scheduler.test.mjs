@@ -109,7 +109,7 @@ test('a script drives the scene, travels in a link, and gives the digest of the 
 
   const link = await visited.page.evaluate(() => window.wasmBindings.switchyard_link());
   await visited.act({ open_tab: 'queue' });
-  await visited.untilText(/Priority.*\n.*Pending, -\d+/);
+  await visited.untilText(/Priority.*\n.* min, -\d+/);
   const other = await visitReady(t, { hash: link });
   assert.equal(await editorOf(other).inputValue(), SHORTEST);
   await other.until('the same run', (state) => state.digest === digest);

@@ -7,6 +7,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 }]) {
   test(`a visitor's job jumps into a gap at ${viewport.width} pixels`, async (t) => {
     const visit = await visitReady(t, { hash: '#v=1&scene=cluster&t=35min&paused=1', settings: { viewport } });
+    if (viewport.width < 700) await visit.press('Menu');
     await visit.press('Add a job');
     await visit.untilCaption(/your job could skip ahead/);
     await visit.press('Increase time limit');

@@ -1,4 +1,4 @@
-// The run of the first screen, on the command line.
+// The runs of the built-in clusters, on the command line.
 
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -11,8 +11,8 @@ export const CHECKOUT = fileURLToPath(new URL('../../../', import.meta.url));
 export const CLI = process.env.SWITCHYARD ? [process.env.SWITCHYARD] : ['cargo', 'run', '--quiet', '--profile', 'test', '-p', 'switchyard-cli', '--'];
 const SECOND = 1e6;
 
-/** The cluster of a new visit. */
-export const FIRST_SCREEN = { hardware: 'dgx-h100', nodes: 32, profiles: 'mixed', nic_failover: false };
+/** The cluster of `scene=cluster`. */
+export const SMALL_CLUSTER = { hardware: 'dgx-h100', nodes: 32, profiles: 'mixed', nic_failover: false };
 /** The cluster of `new_run`, and of a link that names no hardware. */
 export const BUILT_IN = { fleet: { name: 'yard', classes: [{ name: 'n', count: 32, node: { cpus: 64, gpus: 8, memory_mib: 1 << 20 }, nodes_per_rack: 4 }] } };
 

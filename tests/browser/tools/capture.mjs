@@ -105,6 +105,7 @@ const PICTURES = {
   },
   'present.webp': async (visited) => {
     await visited.key('z');
+    await visited.press('Demos');
     await visited.press('Leader election');
     await visited.untilCaption(/is down/);
     for (const caption of [/timer is random/, /times out first/, /asks the others/, /votes for itself/]) {
