@@ -57,5 +57,5 @@ fn links_name_the_opening_workload_and_keep_their_own() {
     assert_eq!(app.simulation().source.scenario, RunSource::opening().scenario);
     assert!(switchyard_link().contains("&workload=level&"), "{}", switchyard_link());
     assert_eq!(scenario(&Scene::HOME.link()), RunSource::opening().scenario);
-    assert_eq!(scenario("v=1&scene=cluster"), RunSource::first().scenario);
+    assert_eq!(scenario("v=1&scene=cluster"), RunSource::small_cluster().scenario);
 }

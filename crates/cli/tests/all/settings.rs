@@ -187,7 +187,7 @@ fn mean_wait_on_page(source: &RunSource) -> f64 {
 }
 
 fn check_page(setting: &Setting, replay: &Value) {
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &Import::default());
     // The page takes a script's text, where the command takes its file.
     let given: Assignments = with_example(setting)
         .into_iter()

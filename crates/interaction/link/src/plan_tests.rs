@@ -15,10 +15,13 @@ fn link_to(source: &RunSource, files: Files<'_>) -> String {
 
 #[test]
 fn a_new_visit_names_its_hardware_and_an_earlier_link_has_none() {
-    assert_eq!(link_to(&RunSource::first(), Files::default()), "v=1&hardware=dgx-h100&nic_failover=off");
+    assert_eq!(
+        link_to(&RunSource::small_cluster(), Files::default()),
+        "v=1&hardware=dgx-h100&nic_failover=off"
+    );
     assert_eq!(
         open("v=1&hardware=dgx-h100&nic_failover=off&t=0").unwrap().source.scenario,
-        RunSource::first().scenario
+        RunSource::small_cluster().scenario
     );
     assert!(open("v=1&hardware=dgx-h100&t=0").unwrap().source.scenario.nic_failover);
     assert!(open("v=1&nodes=8&seed=3&policy=fcfs&t=0").unwrap().time.world().fabric().is_none());
@@ -56,7 +59,7 @@ fn a_link_to_a_slurm_conf_has_only_its_checksum_and_asks_for_the_file() {
     import
         .add(vec![InputFile::new("slurm.conf", b"ClusterName=c\nNodeName=secret[1-4] CPUs=8 Gres=gpu:2\n")]);
     import.read_at_once();
-    let source = ClusterBuilder::new(&RunSource::first(), 32, &import).source().unwrap();
+    let source = ClusterBuilder::new(&RunSource::small_cluster(), 32, &import).source().unwrap();
     let text = link_to(&source, Files::of(&import, None));
     assert!(text.starts_with("v=1&hardware=none&nic_failover=off&trace_conf=") && text.len() < 60, "{text}");
     let origin = Link::read(&text).unwrap().origin;
@@ -81,7 +84,7 @@ fn a_link_to_queue_manifests_has_only_their_checksum() {
     import.add([traces.clone(), vec![InputFile::new("queues.yaml", manifest.as_bytes())]].concat());
     import.read_at_once();
     let plain = import.source(switchyard_controls::intent::FleetChoice::Derived, 56).unwrap();
-    for source in [plain, ClusterBuilder::new(&RunSource::first(), 32, &import).source().unwrap()] {
+    for source in [plain, ClusterBuilder::new(&RunSource::small_cluster(), 32, &import).source().unwrap()] {
         assert_eq!(&*source.world().unwrap().policy().name, "volcano");
         let text = link_to(&source, Files::of(&import, None));
         assert!(text.contains("trace_queues=") && !text.contains("secret"), "{text}");

@@ -97,7 +97,7 @@ fn actions_on_a_trace_have_positions() {
 #[test]
 fn the_teams_of_a_form_have_positions() {
     let import = trace_and_conf();
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 16, &import);
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 16, &import);
     builder.set("teams", &mark("@vision:64,@climate:32:8,@language:16,@robotics:16")).unwrap();
     let source = builder.source().unwrap();
     let origin = Origin::of_plan(&source, Files::of(&import, None)).unwrap();
@@ -111,7 +111,7 @@ fn the_teams_of_a_form_have_positions() {
 #[test]
 fn a_form_says_which_of_its_files_are_still_missing() {
     let both = trace_and_conf();
-    let source = ClusterBuilder::new(&RunSource::first(), 16, &both).source().unwrap();
+    let source = ClusterBuilder::new(&RunSource::small_cluster(), 16, &both).source().unwrap();
     let origin = Origin::of_plan(&source, Files::of(&both, None)).unwrap();
     let asked = |import: Import| origin.source(Files::of(&import, None)).err().unwrap();
     assert!(asked(Import::default()).starts_with("Drop the trace and the slurm.conf"));

@@ -54,8 +54,10 @@ impl SimpleLink {
 
     /// The run at the link's moment, unless it rejects an action.
     pub fn world(&self) -> Option<World> {
-        let scenario =
-            Scenario { hardware: ClusterPlan::first().spec.hardware().cloned(), ..page_scenario(self.seed) };
+        let scenario = Scenario {
+            hardware: ClusterPlan::small_cluster().spec.hardware().cloned(),
+            ..page_scenario(self.seed)
+        };
         let (mut world, _) =
             World::from_scenario(&Scenario { nic_failover: false, ..scenario }, None).ok()?;
         for act in &self.acts {

@@ -18,7 +18,7 @@ const SCENES: u32 = 1_000;
 
 fn main() {
     let minutes: u64 = std::env::args().nth(1).map_or(600, |minutes| minutes.parse().unwrap());
-    let mut plan = ClusterPlan::first();
+    let mut plan = ClusterPlan::small_cluster();
     plan.spec.nodes = Some(2_048);
     let mut world = RunSource::planned(&plan, &PlanFiles::default()).unwrap().world().unwrap();
     world.run_until(FIRST_MOMENT, u64::MAX);

@@ -52,18 +52,18 @@ pub fn stored_key(setting: &Setting) -> String {
 
 impl ClusterPlan {
     /// The small cluster with the research mix, from which the other scenes start.
-    pub fn first() -> Self {
+    pub fn small_cluster() -> Self {
         ClusterPlan { spec: Defaults::NewVisit.spec() }
     }
 
     /// What a visit without a link gets. Its queue is level, so that any change in it is the visitor's doing.
     pub fn opening() -> Self {
-        Self::first_with(&[(&table::MIX, MixKind::Level.name())])
+        Self::small_cluster_with(&[(&table::MIX, MixKind::Level.name())])
     }
 
     /// The GPU count and the failure rate of Llama 3's training (arXiv 2407.21783). The rest is assumed.
     pub fn llama3() -> Self {
-        let mut plan = Self::first();
+        let mut plan = Self::small_cluster();
         let spec = &mut plan.spec;
         (spec.nodes, spec.failure_rate) = (Some(LLAMA3_NODES), Some(Reliability::LLAMA3_RATE));
         // The mix has a limited number of small jobs. Over a few days, there are enough of them to form a queue.
@@ -75,7 +75,7 @@ impl ClusterPlan {
 
     /// A service that needs most of the cluster by day, and lends it to training at night.
     pub fn inference() -> Self {
-        Self::first_with(&[
+        Self::small_cluster_with(&[
             (&table::POLICY, "volcano"),
             (&table::TEAM, "chat=160,training=96"),
             (&table::RECLAIM, "on"),
@@ -88,11 +88,14 @@ impl ClusterPlan {
 
     /// Three teams that borrow each other's idle GPUs under Kueue.
     pub fn quotas() -> Self {
-        Self::first_with(&[(&table::POLICY, "kueue"), (&table::TEAM, "vision=96,language=96,climate=64")])
+        Self::small_cluster_with(&[
+            (&table::POLICY, "kueue"),
+            (&table::TEAM, "vision=96,language=96,climate=64"),
+        ])
     }
 
-    fn first_with(settings: &[(&'static Setting, &str)]) -> Self {
-        let mut plan = Self::first();
+    fn small_cluster_with(settings: &[(&'static Setting, &str)]) -> Self {
+        let mut plan = Self::small_cluster();
         for (setting, text) in settings {
             let result = plan.set(setting, text);
             debug_assert!(result.is_ok(), "{result:?}");
@@ -351,9 +354,9 @@ mod tests {
             ("site", "site.json"),
         ];
         for (key, text) in invalid {
-            let mut plan = ClusterPlan::first();
+            let mut plan = ClusterPlan::small_cluster();
             assert!(plan.set(Setting::named(key).unwrap(), text).is_err(), "{text}");
-            assert_eq!(plan, ClusterPlan::first());
+            assert_eq!(plan, ClusterPlan::small_cluster());
         }
     }
 }

@@ -110,9 +110,9 @@ pub fn cluster(plan: &ClusterPlan, given: &PlanFiles) -> Result<Cluster, Refusal
 }
 
 impl RunSource {
-    /// The run of [`ClusterPlan::first`].
-    pub fn first() -> Self {
-        Self::built_in(&ClusterPlan::first())
+    /// The run of [`ClusterPlan::small_cluster`].
+    pub fn small_cluster() -> Self {
+        Self::built_in(&ClusterPlan::small_cluster())
     }
 
     /// The run that a first-time visitor sees.

@@ -19,7 +19,7 @@ fn assert_agree(
     let mut import = Import::default();
     import.add(files.iter().map(|(name, text)| InputFile::new(name, text.as_bytes())).collect());
     import.read_at_once();
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &import);
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &import);
     fields.iter().for_each(|(key, text)| builder.set(key, text).unwrap());
     builder.ask(question);
     let (source, question) = builder.work().unwrap();
@@ -95,7 +95,7 @@ fn generated_jobs_on_a_resized_slurm_conf() {
 
 #[test]
 fn the_compare_tab_keeps_a_planned_clusters_hardware_and_failures() {
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &Import::default());
     for (test, nodes) in [("planned-first", "32"), ("planned-small", "4")] {
         for (key, text) in [("nodes", nodes), ("failure_rate", "100"), ("checkpoint", "15min")] {
             builder.set(key, text).unwrap();
@@ -110,7 +110,7 @@ fn the_compare_tab_keeps_a_planned_clusters_hardware_and_failures() {
         CompareIntent::Workloads(1),
         CompareIntent::Run,
     ];
-    let per_pod = Saved::of("planned-pods", &RunSource::first(), &intents);
+    let per_pod = Saved::of("planned-pods", &RunSource::small_cluster(), &intents);
     assert!(per_pod.finished.command.contains("--hardware"), "{}", per_pod.finished.command);
     per_pod.assert_same_figures();
 }
@@ -152,7 +152,7 @@ fn a_trace_with_recorded_waits() {
 
 #[test]
 fn the_compare_tab_splits_a_mix_as_the_command_does() {
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &Import::default());
     for (key, text) in [("hardware", "none"), ("nodes", "6"), ("load", "70"), ("placement", "topology")] {
         builder.set(key, text).unwrap();
     }

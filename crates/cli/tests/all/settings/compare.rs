@@ -44,7 +44,7 @@ fn on_page(setting: &Setting, given: &Assignments, has_trace: bool) -> Option<Sa
         return None;
     }
     let import = if has_trace { opened(&[(TRACE, &trace())]) } else { Import::default() };
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &import);
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &import);
     for (key, value) in given {
         builder.set(key, if *key == "script" { setting.example } else { value }).unwrap();
     }

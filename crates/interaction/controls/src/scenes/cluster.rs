@@ -12,6 +12,6 @@ pub(super) static DEFINITION: Definition = Definition {
         "cluster",
         "A small cluster",
         "Break it and watch it recover.",
-        SceneRun::Generated { plan: ClusterPlan::first, adjustable: &[&table::MIX] },
+        SceneRun::Generated { plan: ClusterPlan::small_cluster, adjustable: &[&table::MIX] },
     )
 };

@@ -76,7 +76,7 @@ impl ClusterBuilder {
     pub fn new(source: &RunSource, nodes: u32, import: &Import) -> ClusterBuilder {
         let planned = source.plan();
         let fallback = || {
-            let mut plan = ClusterPlan::first();
+            let mut plan = ClusterPlan::small_cluster();
             plan.spec.nodes = Some(nodes.min(MOST_NODES));
             plan.spec.seed = Some(source.scenario.seed);
             plan.spec.set_price(source.scenario.price);
@@ -112,13 +112,13 @@ impl ClusterBuilder {
         let mut builder = ClusterBuilder::new(source, nodes, import);
         let is_built_in = source.plan().is_none_or(|planned| {
             let is_opening = planned.plan.mix().kind == MixKind::Level;
-            let mut first = if is_opening { ClusterPlan::opening() } else { ClusterPlan::first() };
+            let mut first = if is_opening { ClusterPlan::opening() } else { ClusterPlan::small_cluster() };
             (first.spec.seed, first.spec.policy) = (planned.plan.spec.seed, planned.plan.spec.policy.clone());
             first.spec.price.clone_from(&planned.plan.spec.price);
             planned.plan == first && planned.files.is_empty()
         });
         if is_built_in {
-            builder.plan.spec.mix = ClusterPlan::first().spec.mix;
+            builder.plan.spec.mix = ClusterPlan::small_cluster().spec.mix;
             builder.plan.set_load(Mix::STEADY_LOAD);
         }
         builder.calibration.get_or_insert_default();
@@ -158,7 +158,7 @@ impl ClusterBuilder {
 
     fn use_cluster_files(&mut self, uses: bool) {
         self.uses_cluster_files = uses;
-        self.plan.spec.hardware = Some(ClusterPlan::first().hardware().filter(|_| !uses).cloned());
+        self.plan.spec.hardware = Some(ClusterPlan::small_cluster().hardware().filter(|_| !uses).cloned());
         self.plan.replace_policy(None);
         for setting in [
             &table::NODES,

@@ -19,7 +19,7 @@ fn work(fields: &[(&str, &str)], question: &str) -> (RunSource, Question) {
     let mut import = Import::default();
     import.add(vec![InputFile::new("jobs.csv", TRACE.as_bytes())]);
     import.read_at_once();
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &import);
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &import);
     let usual =
         [("nodes", "4"), ("failure_rate", "900"), ("repair", "1h"), ("checkpoint", "20min"), ("price", "3")];
     usual.iter().chain(fields).for_each(|(key, text)| builder.set(key, text).unwrap());
@@ -94,9 +94,12 @@ fn a_preliminary_answer_is_the_answer_for_the_first_seeds() {
 fn the_number_of_workers_follows_the_cores_until_memory_limits_it() {
     let with_file = |name: &str, mb: u64| {
         let file = InputFile::stored(name, mb << 20, 1.into());
-        RunSource { jobs: JobSource::File(file), ..RunSource::first() }
+        RunSource { jobs: JobSource::File(file), ..RunSource::small_cluster() }
     };
-    assert_eq!([0, 1, 2, 8, 64].map(|cores| worker_count(&RunSource::first(), cores)), [2, 2, 3, 9, 11]);
+    assert_eq!(
+        [0, 1, 2, 8, 64].map(|cores| worker_count(&RunSource::small_cluster(), cores)),
+        [2, 2, 3, 9, 11]
+    );
     let files = [("a.csv", 5), ("a.csv.gz", 1), ("a.csv", 500)];
     assert_eq!(files.map(|(name, mb)| worker_count(&with_file(name, mb), 8)), [4, 2, 1]);
 }

@@ -14,7 +14,7 @@ fn form(files: &[(&str, &str)], fields: &[(&str, &str)]) -> ClusterBuilder {
     let mut import = Import::default();
     import.add(files.iter().map(|(name, text)| InputFile::new(name, text.as_bytes())).collect());
     import.read_at_once();
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &import);
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &import);
     fields.iter().for_each(|(key, text)| builder.set(key, text).unwrap());
     builder
 }
@@ -36,7 +36,7 @@ fn at(source: &RunSource, moment: SimTime) -> World {
 
 #[test]
 fn adding_a_service_makes_room_for_it() {
-    let mut builder = ClusterBuilder::for_new_cluster(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::for_new_cluster(&RunSource::small_cluster(), 32, &Import::default());
     builder.set("inference", "on").unwrap();
     let settings = [&table::SERVICE, &table::POLICY, &table::LOAD].map(|setting| builder.plan.get(setting));
     assert_eq!(settings, ["chat:gpus=8,min=4,max=16,load=10min,demand=day", "kai", "62"]);
@@ -65,7 +65,7 @@ fn adding_a_service_makes_room_for_it() {
 
 #[test]
 fn the_first_screen_is_busy_on_dgx_h100_and_answers_the_backfill_switch() {
-    let mut with = at(&RunSource::first(), FIRST_MOMENT);
+    let mut with = at(&RunSource::small_cluster(), FIRST_MOMENT);
     assert_eq!(&*with.fabric().unwrap().hardware().name, "dgx-h100");
     assert!(with.busy_units() * 10 >= with.units() * 9 && with.counts().pending >= 3, "{:?}", with.counts());
     let mut without = with.clone();
@@ -128,7 +128,7 @@ fn a_slurm_conf_alone_runs_generated_jobs() {
     );
     assert!(world.busy_units() > 12);
     builder.set("cluster", "generated").unwrap();
-    assert_eq!(builder.source().unwrap().scenario, RunSource::first().scenario);
+    assert_eq!(builder.source().unwrap().scenario, RunSource::small_cluster().scenario);
 }
 
 #[test]
@@ -207,7 +207,7 @@ fn teams_are_added_edited_and_given_the_jobs_of_the_mix() {
     assert!(builder.command().unwrap().contains(" --team climate=85 --team genomics=64+8 --reclaim on "));
 
     let source = builder.source().unwrap();
-    let (world, plain) = (at(&source, SimTime::from_secs(120)), RunSource::first().world().unwrap());
+    let (world, plain) = (at(&source, SimTime::from_secs(120)), RunSource::small_cluster().world().unwrap());
     assert!(world.counts().running > 0 && world.violations().is_empty());
     let of_climate = world.jobs().iter().filter(|job| &*job.spec.account == "climate");
     assert_eq!(of_climate.count() * 2, world.jobs().len());
@@ -270,7 +270,7 @@ fn other_settings_reach_the_scene_and_survive_reopening_the_form() {
 #[test]
 fn a_new_cluster_is_not_overloaded_and_a_planned_one_keeps_its_load() {
     let open = |source: &RunSource| ClusterBuilder::for_new_cluster(source, 32, &Import::default());
-    for source in [RunSource::first(), RunSource::yard(None, 7)] {
+    for source in [RunSource::small_cluster(), RunSource::yard(None, 7)] {
         let command = open(&source).command().unwrap();
         assert!(command.contains(" --load '90%gpu' "), "{command}");
     }

@@ -210,7 +210,7 @@ fn an_edited_service_stays_in_the_plan_that_links_are_made_from() {
     }
     assert!(source.with_service_edit("other:early=45min").is_err());
     assert!(
-        RunSource::first()
+        RunSource::small_cluster()
             .with_demand("demand.csv", &csv("time,replicas\n0,1\n"))
             .unwrap_err()
             .contains("exactly one inference service")

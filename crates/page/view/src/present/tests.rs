@@ -11,7 +11,7 @@ use super::*;
 
 /// The world after these actions, and the slides of the last.
 fn after(intents: &[Intent]) -> (World, Option<Slides>) {
-    let source = RunSource::first();
+    let source = RunSource::small_cluster();
     let mut world = source.world().unwrap();
     world.run_until(FIRST_MOMENT, u64::MAX);
     for intent in intents {

@@ -194,7 +194,7 @@ fn the_scene_opens_at_the_decision_with_the_variants_policy_and_limits() {
 
 #[test]
 fn the_scene_opens_at_the_decision_on_modeled_hardware() {
-    let mut state = after(&RunSource::first(), &[Workloads(1), Run]);
+    let mut state = after(&RunSource::small_cluster(), &[Workloads(1), Run]);
     let (micros, job) = results(&state).decisions[0].place.unwrap();
     for (variant, expected) in [(0, JobState::Pending), (1, JobState::Running)] {
         let Ok(Some(Effect::Open { source, .. })) =

@@ -9,7 +9,7 @@ use switchyard_view::cluster_builder::{ClusterBuilder, ClusterBuilderView, Preli
 use super::{assert_complete, frame};
 
 fn views() -> Vec<ClusterBuilderView> {
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &Import::default());
     let mut views = vec![builder.view()];
     let fields = [
         ("workload", "training"),
@@ -53,7 +53,7 @@ fn each_kind_of_answer_is_shown() {
 
 #[test]
 fn all_edits_of_a_frame_come_before_its_start() {
-    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::new(&RunSource::small_cluster(), 32, &Import::default());
     builder.set("policy", "kueue").unwrap();
     builder.set("teams", "a=128,b=64").unwrap();
     let values = [

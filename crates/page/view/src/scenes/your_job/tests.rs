@@ -48,7 +48,7 @@ fn cluster_at(source: &RunSource, minutes: u64) -> World {
 
 /// Adds a job at `moments` times, five minutes apart, and takes any advice. Returns how often there was some.
 fn advised(policy: &str, moments: usize) -> usize {
-    let mut source = RunSource::first();
+    let mut source = RunSource::small_cluster();
     source.scenario.policy = policy.into();
     let mut untouched = cluster_at(&source, 5);
     let has_advice = |_: &usize| {
@@ -93,7 +93,7 @@ fn the_reason_and_the_advice_hold_under_other_policies() {
 
 #[test]
 fn a_shorter_limit_fits_the_gap_and_too_short_a_limit_times_out() {
-    let source = RunSource::first();
+    let source = RunSource::small_cluster();
     let mut waiting = cluster_at(&source, 35);
     press(&mut waiting, &Intent::YourJob(JobIntent::Add));
     let mut story = vec![shown(&source, &waiting).caption.unwrap().text()];
