@@ -51,6 +51,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask build
       - run: sudo safaridriver --enable
@@ -66,7 +69,7 @@ jobs:
           - rust package python${{ inputs.release && ' hosts' || '' }}
           - browser
     runs-on: ubuntu-24.04
-    # As root on Debian, xtask installs Node.js, Python, the browsers, and Hugo. Ubuntu ships its browsers only as snaps.
+    # As root on Debian, xtask installs Python, the browsers, and Hugo. Ubuntu ships its browsers only as snaps.
     container:
       image: rust:1-bookworm
       # `hosts` creates namespaces and mounts, which Docker's defaults forbid.
@@ -91,6 +94,9 @@ jobs:
         with:
           path: /usr/local/cargo/registry
           key: check-${{ hashFiles('Cargo.lock') }}
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: rustup toolchain install --no-self-update
       - name: Run the check
         run: |

@@ -47,6 +47,9 @@ jobs:
             ~/.cargo/registry
             target
           key: dist-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml') }}
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask dist --url "$ADDRESS"
       - name: Open the app and every kind of embed in Chrome

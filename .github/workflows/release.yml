@@ -39,6 +39,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: rustup toolchain install --no-self-update && rustup target add "$TARGET"
       - name: Install a C compiler for musl, which zstd needs
         if: endsWith(matrix.target, '-musl')
@@ -91,6 +94,9 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.12"
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: rustup toolchain install --no-self-update
       - name: Build
         run: |
@@ -117,6 +123,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask dist
       - name: Pack
@@ -158,10 +167,9 @@ jobs:
     permissions:
       id-token: write
     steps:
-      # Trusted publishing needs npm 11.5.1, which Node.js 24 includes.
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           check-latest: true
           package-manager-cache: false
       - uses: actions/download-artifact@v7

@@ -2,17 +2,17 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::paths;
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, command, run, step};
-use crate::{apt, paths};
 
 /// On Windows, npm is a batch file, and `Command` only adds `.exe` by itself.
 pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
-/// The oldest major version that the browser tests run on.
-const OLDEST: u32 = 18;
+/// The oldest major version that `package.json` allows.
+const OLDEST: u32 = 26;
 
-/// Installs Node.js where that is possible, and the packages if they differ from package-lock.json.
+/// Checks for Node.js, and installs the packages if they differ from package-lock.json.
 pub(crate) fn ensure_packages() -> Outcome {
     ensure_node()?;
     let lock = paths::root().join("package-lock.json");
@@ -37,14 +37,9 @@ fn stamp() -> PathBuf {
     paths::root().join("node_modules/.installed-lock")
 }
 
-/// Checks for Node.js, and installs it if needed and possible.
+/// Checks for Node.js. It isn't installed with apt, because Debian's version is too old.
 pub(crate) fn ensure_node() -> Outcome {
-    let is_ready =
-        || node_major().is_some_and(|major| major >= OLDEST) && answer(NPM, &["--version"]).is_some();
-    if !is_ready() && apt::may_be_used() {
-        step("Installing Node.js", || apt::install(&["nodejs", "npm"]))?;
-    }
-    if is_ready() {
+    if node_major().is_some_and(|major| major >= OLDEST) && answer(NPM, &["--version"]).is_some() {
         return Ok(());
     }
     Err(Problem::new(format!(
@@ -53,7 +48,7 @@ pub(crate) fn ensure_node() -> Outcome {
     )))
 }
 
-/// The major version of Node.js, such as 20 for `v20.20.2`.
+/// The major version of Node.js, such as 26 for `v26.15.1`.
 fn node_major() -> Option<u32> {
     let version = answer("node", &["--version"])?;
     version.trim_start_matches('v').split('.').next()?.parse().ok()
