@@ -60,7 +60,7 @@ impl Writer {
                 Err(_) => bail!("not the leader"),
             },
             Writer::Etcd(connection) => {
-                connection.put(&job.0.to_be_bytes(), &postcard::to_stdvec(&request)?).await
+                connection.put(&job.0.to_be_bytes(), &postcard::to_vec(&request)?).await
             }
         }
     }

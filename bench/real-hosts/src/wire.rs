@@ -45,7 +45,7 @@ pub(crate) struct Status {
 }
 
 pub(crate) fn append(buffer: &mut Vec<u8>, value: &impl Serialize) -> Result<()> {
-    let bytes = postcard::to_stdvec(value)?;
+    let bytes = postcard::to_vec(value)?;
     buffer.extend(u32::try_from(bytes.len())?.to_be_bytes());
     buffer.extend(bytes);
     Ok(())

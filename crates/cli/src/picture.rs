@@ -16,12 +16,13 @@ fn png(svg: &str) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
     use resvg::usvg;
 
     const SCALE: u8 = 2;
-    let mut options = usvg::Options::default();
-    let fonts = options.fontdb_mut();
+    let mut fonts = usvg::fontdb::Database::new();
     fonts.load_font_data(epaint_default_fonts::UBUNTU_LIGHT.to_vec());
     let family = fonts.faces().next().and_then(|face| face.families.first()).map(|(name, _)| name.clone());
     fonts.set_sans_serif_family(family.unwrap_or_default());
-    let tree = usvg::Tree::from_str(svg, &options)?;
+    let font = usvg::FontdbResolver::new(|| fonts);
+    let resolvers = usvg::Resolvers { font: &font, ..usvg::Resolvers::default() };
+    let tree = usvg::Tree::from_str(svg, &usvg::Options::default(), &resolvers)?;
     let (width, height) = tree.size().to_int_size().dimensions();
     let pixels = Pixmap::new(width * u32::from(SCALE), height * u32::from(SCALE));
     let mut pixels = pixels.ok_or("the chart is too large for PNG; use a .svg file name")?;

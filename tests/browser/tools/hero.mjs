@@ -65,7 +65,7 @@ async function measure(embed) {
   const [{ pid, tid, ts }] = events.filter(({ name }) => name === 'started');
   const tasks = events.filter((event) => event.name === 'RunTask' && event.pid === pid && event.tid === tid && event.ts < ts).map(({ tdur = 0 }) => tdur / 1000);
 
-  const frames = () => (page.workers()[0] ?? page).evaluate('drawnFrames()').then(Number);
+  const frames = () => (page.workers()[0]?.evaluate('drawnFrames()') ?? page.evaluate('drawnFrames()')).then(Number);
   const perSecond = async () => {
     // By then, the module has been optimized, or the last flight has landed.
     await page.waitForTimeout(10_000);
@@ -76,7 +76,7 @@ async function measure(embed) {
   };
   const playing = await perSecond();
   await page.evaluate('embed.autoRotate = false; embed.pause()');
-  for (const scope of [page, ...page.workers()]) await scope.evaluate('gc()');
+  await Promise.all([page.evaluate('gc()'), ...page.workers().map((worker) => worker.evaluate('gc()'))]);
   const paused = await perSecond();
   const memory = Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(/RssAnon:\s*(\d+)/)?.[1]) * 1024;
   await browser.close();

@@ -44,21 +44,19 @@ impl Store {
         for write in writes {
             if let Some(snapshot) = &write.snapshot {
                 transaction.open_table(ENTRIES)?.retain(|_, _| false)?;
-                transaction.open_table(SNAPSHOT)?.insert((), &*postcard::to_stdvec(snapshot)?)?;
+                transaction.open_table(SNAPSHOT)?.insert((), &*postcard::to_vec(snapshot)?)?;
             }
             let mut entries = transaction.open_table(ENTRIES)?;
             if let Some(first) = write.entries.first() {
                 entries.retain_in(first.index.., |_, _| false)?;
             }
             for entry in &write.entries {
-                entries.insert(entry.index, &*postcard::to_stdvec(entry)?)?;
+                entries.insert(entry.index, &*postcard::to_vec(entry)?)?;
             }
         }
         match writes.last() {
             Some(last) => drop(
-                transaction
-                    .open_table(STATE)?
-                    .insert("hard state", &*postcard::to_stdvec(&last.hard_state)?)?,
+                transaction.open_table(STATE)?.insert("hard state", &*postcard::to_vec(&last.hard_state)?)?,
             ),
             None => drop((
                 transaction.open_table(STATE)?,

@@ -22,7 +22,7 @@ pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(),
     for some in jobs.chunks(JOBS_PER_CHUNK) {
         let mut chunk = (jobs.len() as u32).to_le_bytes().to_vec();
         for Job { spec, truth } in some {
-            let packed = postcard::to_stdvec(&(
+            let packed = postcard::to_vec(&(
                 &**spec,
                 oracle.runtime(truth),
                 oracle.outcome(truth),
@@ -45,7 +45,7 @@ pub(super) fn send_table(table: &InputTable, send: &mut dyn FnMut(&[u8])) -> Res
     } else {
         table.clone()
     };
-    let packed = postcard::to_stdvec(&table).map_err(|error| Error::Worker(error.to_string()))?;
+    let packed = postcard::to_vec(&table).map_err(|error| Error::Worker(error.to_string()))?;
     packed.chunks(TABLE_BYTES_PER_CHUNK).for_each(|chunk| send(&[&TABLE_MARK, chunk].concat()));
     Ok(())
 }

@@ -26,7 +26,7 @@ fn hardware_is_stored_as_briefly_as_possible_and_read_back() {
     let stored = json!({ "base": "dgx-h100", "network": { "hop_us": 45.0 }, "interconnect": { "nvls_gb_per_s": null } });
     assert_eq!(json!(changed), stored);
     assert_eq!(serde_json::from_value::<Hardware>(stored).unwrap(), changed);
-    assert_eq!(postcard::from_bytes::<Hardware>(&postcard::to_stdvec(&changed).unwrap()).unwrap(), changed);
+    assert_eq!(postcard::from_bytes::<Hardware>(&postcard::to_vec(&changed).unwrap()).unwrap(), changed);
     assert!(h100().is_preset() && !changed.is_preset());
 }
 

@@ -36,7 +36,7 @@ fn a_jobs_own_profile_wins_and_then_the_first_rule() {
     let rules: Profiles = json.parse().unwrap();
     assert_eq!(rules.to_string(), "account=vision:gpus=8:tensor-parallel,gpus=4-:mixture-of-experts");
     assert_eq!(serde_json::from_value::<Profiles>(serde_json::json!(rules)).unwrap(), rules);
-    assert_eq!(postcard::from_bytes::<Profiles>(&postcard::to_stdvec(&rules).unwrap()).unwrap(), rules);
+    assert_eq!(postcard::from_bytes::<Profiles>(&postcard::to_vec(&rules).unwrap()).unwrap(), rules);
 
     let mut job = spec(1, 8);
     assert_eq!(rules.choose(&job, &TRUTH), Some(Profile::MIXTURE_OF_EXPERTS));

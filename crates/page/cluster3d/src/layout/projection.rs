@@ -84,8 +84,11 @@ impl Projection {
 
     /// The view-projection matrix. Depth is reversed: 1 at the near plane and 0 at infinity.
     pub fn clip_from_world(&self) -> Mat4 {
-        let mut clip =
-            Mat4::perspective_infinite_reverse_rh(2.0 * self.half_height.atan(), self.aspect(), self.near);
+        let mut clip = glam::camera::rh::proj::directx::perspective_infinite_reverse(
+            2.0 * self.half_height.atan(),
+            self.aspect(),
+            self.near,
+        );
         clip.z_axis.x = -self.middle.x;
         clip.z_axis.y = -self.middle.y;
         clip * Mat4::from_rotation_translation(self.turn, self.position).inverse()

@@ -208,9 +208,9 @@ impl Entry {
 
     /// Encodes the entry, followed by what has changed in the scheduler's state since the previous one.
     pub(crate) fn encode_with(&self, change: Option<&StateChange>) -> Option<Arc<[u8]>> {
-        let mut data = postcard::to_stdvec(self).ok()?;
+        let mut data = postcard::to_vec(self).ok()?;
         if let Some(change) = change {
-            data.extend(postcard::to_stdvec(change).ok()?);
+            data.extend(postcard::to_vec(change).ok()?);
         }
         Some(data.into())
     }

@@ -155,7 +155,7 @@ impl Disk {
             begins = true;
         }
         let encoded = record.encode(&mut self.frame);
-        if encoded.is_err() || self.has(DiskFault::Full) {
+        if encoded.is_none() || self.has(DiskFault::Full) {
             return Err(WriteError::Full);
         }
         if begins {

@@ -53,30 +53,28 @@ fn as_block<S: Serializer>(data: &&[u8], serializer: S) -> Result<S::Ok, S::Erro
 }
 
 impl Record {
-    /// Serializes the record into `frame`, replacing its contents.
-    pub(super) fn encode(&self, frame: &mut Vec<u8>) -> Result<(), postcard::Error> {
+    /// Serializes the record into `frame`, replacing its contents. Returns `None` if it is too large.
+    pub(super) fn encode(&self, frame: &mut Vec<u8>) -> Option<()> {
         let Record { number, whole, hard_state, ref snapshot, ref entries } = *self;
         frame.clear();
         frame.resize(FRAME, 0);
         let head = Head { number, whole, hard_state, entries: entries.len() as u64 };
-        let mut bytes = postcard::to_extend(&head, std::mem::take(frame))?;
-        bytes = postcard::to_extend(snapshot, bytes)?;
+        postcard::to_extend(&(head, snapshot), frame).ok()?;
         for Entry { term, index, payload } in entries {
             let says = match payload {
                 Payload::Nothing => Says::Nothing,
                 Payload::Command(data) => Says::Command(data),
                 Payload::Membership(membership) => Says::Membership(Arc::clone(membership)),
             };
-            bytes = postcard::to_extend(&Line { term: *term, index: *index, says }, bytes)?;
+            postcard::to_extend(&Line { term: *term, index: *index, says }, frame).ok()?;
         }
-        *frame = bytes;
         if let Some((header, payload)) = frame.split_first_chunk_mut::<FRAME>() {
-            let len = u32::try_from(payload.len()).map_err(|_| postcard::Error::SerializeBufferFull)?;
+            let len = u32::try_from(payload.len()).ok()?;
             let [a, b, c, d] = len.to_le_bytes();
             let [e, f, g, h] = crc32fast::hash(payload).to_le_bytes();
             *header = [a, b, c, d, e, f, g, h];
         }
-        Ok(())
+        Some(())
     }
 
     /// Decodes the first record in `bytes` and its length. Returns `None` if it is incomplete or corrupt.

@@ -93,7 +93,7 @@ fn relayed(error: &impl ToString) -> Error {
 }
 
 fn pack(outcome: &Outcome) -> Result<String, Error> {
-    let bytes = postcard::to_stdvec(outcome).map_err(|error| relayed(&error))?;
+    let bytes = postcard::to_vec(outcome).map_err(|error| relayed(&error))?;
     let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
     Ok(digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect())
 }

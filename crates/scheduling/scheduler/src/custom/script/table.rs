@@ -95,9 +95,12 @@ fn add(
             for name in names.split(' ') {
                 let (func, has_context, is_pure, is_volatile) =
                     (native(list.starts_with("range")), true, true, false);
+                let const_compat = false;
                 let function = match pass {
-                    Pass::ByValue => RhaiFunc::Pure { func, has_context, is_pure, is_volatile },
-                    Pass::ByReference => RhaiFunc::Method { func, has_context, is_pure, is_volatile },
+                    Pass::ByValue => RhaiFunc::Pure { func, has_context, is_pure, const_compat, is_volatile },
+                    Pass::ByReference => {
+                        RhaiFunc::Method { func, has_context, is_pure, const_compat, is_volatile }
+                    }
                 };
                 FuncRegistration::new(name).set_into_module_raw(library, signature, function);
             }
