@@ -16,6 +16,8 @@ pub(crate) struct EventPrinter {
     printed: u64,
     next_decision: u64,
     has_quorum: bool,
+    /// The world's revision at the last call.
+    revision: Option<u64>,
 }
 
 #[derive(Serialize)]
@@ -27,11 +29,17 @@ struct JsonLine<'a> {
 
 impl EventPrinter {
     pub(crate) const fn new(json: bool) -> Self {
-        EventPrinter { json, printed: 0, next_decision: 0, has_quorum: true }
+        EventPrinter { json, printed: 0, next_decision: 0, has_quorum: true, revision: None }
     }
 
     /// Prints what happened since the last call.
     pub(crate) fn print_new(&mut self, world: &World) -> Result<(), Failure> {
+        let revision = world.revision();
+        if revision.is_some() && revision == self.revision {
+            debug_assert_eq!(self.has_quorum, Quorum::of(world).obstacle().is_none(), "at {}", world.now());
+            return Ok(());
+        }
+        self.revision = revision;
         let dropped = world.events_dropped();
         if dropped > self.printed {
             super::say(&format!(

@@ -254,6 +254,15 @@ fn a_site_that_was_exported_in_the_jobs_file_gives_the_same_run() {
 }
 
 #[test]
+fn a_quorum_returns_when_a_clog_ends_without_an_event() {
+    let clog = r#"{"at": "30 s", "do": {"clog": {"on": "* > *", "for": "1 s"}}}"#;
+    let said = led_by_a("clogged", ONE_JOB, clog, &["--events", "--json", "--until", "60"]);
+    let lines: Vec<&str> = said.out.lines().filter(|line| line.contains("quorum_")).collect();
+    assert_eq!(lines.len(), 2, "{}", said.out);
+    assert!(lines[1].starts_with(r#"{"at_s":31.0"#), "{}", lines[1]);
+}
+
+#[test]
 fn a_lost_majority_is_reported_even_if_the_leader_is_dead() {
     let kill = |replica| format!(r#"{{"at": "30 s", "do": {{"crash_replica": "{replica}"}}}}"#);
     let interventions =

@@ -90,6 +90,8 @@ pub struct OvertakenJob {
 pub(crate) struct Recorder {
     pub(crate) events: Vector<Record>,
     pub(crate) dropped: u64,
+    /// Counts the events, Raft's decisions, the starts of replicas and the changes of membership.
+    pub(crate) revision: u64,
     pub(crate) decisions: DecisionLog,
     pub(crate) landmarks: Vector<Record>,
     pub(crate) samples: Vector<Sample>,
@@ -118,6 +120,7 @@ impl Recorder {
         Recorder {
             events: Vector::new(),
             dropped: 0,
+            revision: 0,
             decisions: DecisionLog::default(),
             landmarks: Vector::new(),
             samples: Vector::new(),
@@ -139,10 +142,12 @@ impl Recorder {
     }
 
     pub(crate) fn decided(&mut self, at: SimTime, decision: switchyard_raft::Decision) {
+        self.revision += 1;
         self.decisions.push(at, self.dropped + self.events.len() as u64, decision);
     }
 
     pub(crate) fn emit(&mut self, at: SimTime, event: Event) {
+        self.revision += 1;
         if let Event::Intervened(_) = event {
             self.decisions.since_intervention = 0;
         }
@@ -209,6 +214,7 @@ impl Recorder {
 
     /// Records a committed membership change.
     pub(crate) fn regrouped(&mut self, at: SimTime, group: &Membership) {
+        self.revision += 1;
         self.cluster_state.regroup(group);
         if !group.is_joint() {
             let named = |peers: &[PeerId]| peers.iter().copied().map(replica_of).collect();

@@ -124,6 +124,7 @@ impl Replica {
     /// Starts the process from what the disk holds.
     pub(crate) fn start(&mut self, context: &mut SimContext) {
         self.epoch += 1;
+        context.recorder.revision += 1;
         // A replica that joins later learns the membership from the leader.
         let founders = if self.generation == 0 { context.roster.founders() } else { 0 };
         let config = Config {

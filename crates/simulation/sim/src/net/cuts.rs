@@ -219,6 +219,7 @@ impl Network {
 
     /// Blocks delivery on these links until `until`.
     pub(crate) fn clog(&mut self, on: Link, until: SimTime) {
+        self.clogs_end = self.clogs_end.max(until);
         self.links.each_mut(|from, to, link| {
             if on.covers(from, to) {
                 link.clogged_until = link.clogged_until.max(until);

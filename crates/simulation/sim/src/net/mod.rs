@@ -43,6 +43,8 @@ pub struct Network {
     sent: u64,
     /// Messages that were held back, in the order in which they came.
     held: Vec<InFlightMessage>,
+    /// No link is clogged after this.
+    pub(crate) clogs_end: SimTime,
 }
 
 /// What became of a message that was given to the network.
@@ -71,6 +73,7 @@ impl Network {
     pub(crate) fn new(seed: u64, replicas: u32, fleet: Arc<Fleet>, timing: &Timing) -> Self {
         Network {
             seed,
+            clogs_end: SimTime::ZERO,
             links: Links::new(replicas, fleet.nodes().len() as u32),
             all_conditions: vec![timing.conditions()],
             cuts: Cuts::default(),
@@ -115,6 +118,7 @@ impl Network {
         let delivery = conditions.roll(link.chance(self.seed, from, to));
         if let Some(length) = delivery.clogs_for {
             link.clogged_until = link.clogged_until.max(now + length);
+            self.clogs_end = self.clogs_end.max(link.clogged_until);
         }
         let capacity = conditions.get(LinkParameter::Capacity);
         if delivery.lost || link.cut || (capacity > 0 && u64::from(link.flying) >= capacity) {

@@ -262,6 +262,12 @@ impl World {
         self.context.recorder.decisions.records.iter()
     }
 
+    /// A number that stays the same while there is no new event or decision, and no replica, link or member changes.
+    /// `None` while a link is clogged, because that ends without an event.
+    pub fn revision(&self) -> Option<u64> {
+        (self.context.net.clogs_end <= self.now()).then_some(self.context.recorder.revision)
+    }
+
     /// The number of events that were dropped from the event log.
     pub const fn events_dropped(&self) -> u64 {
         self.context.recorder.dropped
