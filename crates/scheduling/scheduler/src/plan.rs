@@ -2,7 +2,7 @@
 
 use switchyard_model::{JobId, NodeId, Placement, PreemptMode, SimDuration, SimTime};
 
-use crate::Reason;
+use crate::{PassingBy, Reason};
 
 /// The outcome of one scheduling pass.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,6 +21,19 @@ impl Plan {
     /// The reservation of the first pending job in the queue.
     pub fn head_reservation(&self) -> Option<&Reservation> {
         self.reservations.first()
+    }
+
+    /// A plan that won't be carried out, so the jobs that it would start are waiting for the next pass.
+    #[must_use]
+    pub fn without_starts(self) -> Plan {
+        let reason = || Reason::NotReached { passing: PassingBy::Cycle };
+        let ready =
+            self.starts.iter().map(|start| Waiting { job: start.job, reason: reason(), expected: None });
+        Plan {
+            reservations: self.reservations,
+            waiting: ready.chain(self.waiting).collect(),
+            ..Plan::default()
+        }
     }
 }
 

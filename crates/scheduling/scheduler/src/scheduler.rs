@@ -37,6 +37,8 @@ pub struct Scheduler {
     policy: Policy,
     explains: bool,
     forecasts: bool,
+    /// Whether periodic passes may be skipped. In the simulated world they can't, because each is part of the run's digest.
+    skips_passes: bool,
     room: FreeCapacity,
     queue_tracker: QueueTracker,
     ranker: Ranker,
@@ -62,6 +64,7 @@ impl Scheduler {
         Scheduler {
             explains: true,
             forecasts: true,
+            skips_passes: true,
             room: FreeCapacity::for_policy(&policy),
             queue_tracker: QueueTracker::default(),
             ranker: Ranker::new(&policy),
@@ -82,7 +85,7 @@ impl Scheduler {
     /// cluster, forecasting the others costs many times as much as the pass. Call [`forecast`](Self::forecast) when you
     /// need them.
     pub fn without_forecasts(policy: Policy) -> Self {
-        Scheduler { forecasts: false, ..Scheduler::new(policy) }
+        Scheduler { forecasts: false, skips_passes: false, ..Scheduler::new(policy) }
     }
 
     /// A scheduler for callers that only need to know which jobs start. Its plans have no `waiting` list, and its
@@ -103,7 +106,7 @@ impl Scheduler {
     /// Runs a scheduling pass with pending reasons on a copy of the scheduler, and returns its plan.
     pub(crate) fn explain(&self, cluster: &Cluster, now: SimTime) -> Plan {
         let (mut copy, cluster) = self.copy_with(cluster);
-        (copy.explains, copy.forecasts) = (true, false);
+        copy.give_reasons();
         // A discipline that ran with reasons disabled has none cached, so reset it.
         if self.discipline_state.quotas().is_none() {
             copy.reset(self.policy.clone());
@@ -113,12 +116,12 @@ impl Scheduler {
 
     /// Turns pending reasons on, as in a scheduler [without forecasts](Self::without_forecasts).
     pub(crate) const fn give_reasons(&mut self) {
-        (self.explains, self.forecasts) = (true, false);
+        (self.explains, self.forecasts, self.skips_passes) = (true, false, false);
     }
 
-    /// Turns pending reasons off.
-    pub(crate) const fn explain_no_more(&mut self) {
-        self.explains = false;
+    /// Turns pending reasons on or off for the next passes of a replay.
+    pub(crate) const fn set_explains(&mut self, explains: bool) {
+        (self.explains, self.forecasts, self.skips_passes) = (explains, false, true);
     }
 
     /// Switches to the unoptimized reference implementation.
@@ -130,11 +133,6 @@ impl Scheduler {
     /// The current policy.
     pub const fn policy(&self) -> &Policy {
         &self.policy
-    }
-
-    /// Whether the scheduler's plans say why jobs wait.
-    pub(crate) const fn explains(&self) -> bool {
-        self.explains
     }
 
     /// Switches to another policy. Account usage is kept if the new order uses it. If the policy
@@ -297,6 +295,21 @@ impl Scheduler {
     /// Call it after all the events of an instant, and at the time that [`wake_at`](Self::wake_at) returns. Then apply
     /// as much of the plan to the cluster as you can.
     pub fn plan(&mut self, cluster: &Cluster, now: SimTime) -> Plan {
+        let mut plan = self.decide(cluster, now);
+        self.add_queue_reasons(&mut plan, cluster, now);
+        plan
+    }
+
+    /// Completes the plan of the last pass, which ran at `now`, with the reasons that Kueue, Volcano or KAI gives.
+    pub fn add_queue_reasons(&self, plan: &mut Plan, cluster: &Cluster, now: SimTime) {
+        if let Some(quotas) = self.discipline_state.quotas() {
+            quotas.add_reasons(&mut plan.waiting, cluster, now);
+        }
+    }
+
+    /// Like [`plan`](Self::plan), but the jobs that Kueue, Volcano or KAI holds are only said to be waiting for a cycle.
+    /// Their real reasons cost far more than the pass, so [add them](Self::add_queue_reasons) when something reads them.
+    pub fn decide(&mut self, cluster: &Cluster, now: SimTime) -> Plan {
         custom::begin_pass();
         self.throttle = self.throttle.with_running_jobs(cluster.running().len());
         self.queue_tracker.sync(cluster, &mut self.ranker, &mut self.room, now, self.throttle.timers_resume);
@@ -311,7 +324,9 @@ impl Scheduler {
         );
         (pass.forecasts, pass.lowers_limits) = (self.forecasts, self.lowers_limits);
         pass.throttle = self.throttle;
-        pass.look_for_standstill();
+        if self.skips_passes {
+            pass.look_for_standstill();
+        }
         match self.discipline_state {
             DisciplineState::Easy(_) | DisciplineState::Conservative(_) if pass.room.bookings.is_some() => {
                 self.booked.run(&mut pass);
@@ -346,7 +361,7 @@ impl Scheduler {
     pub fn forecast(&self, cluster: &Cluster, now: SimTime) -> BTreeMap<JobId, SimTime> {
         let (mut copy, cluster) = self.copy_with(cluster);
         copy.forecasts = true;
-        let waiting = copy.plan(&cluster, now).waiting.into_iter();
+        let waiting = copy.decide(&cluster, now).waiting.into_iter();
         waiting.filter_map(|waiting| Some((waiting.job, waiting.expected?))).collect_tree()
     }
 

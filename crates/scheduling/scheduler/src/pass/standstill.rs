@@ -45,12 +45,7 @@ impl Standstill {
 impl Pass<'_> {
     /// Checks whether upcoming periodic passes can be skipped, and sets [`Pass::standstill`]. Call it before starting any job.
     pub(crate) fn look_for_standstill(&mut self) {
-        let every = match (self.explains, self.forecasts) {
-            (false, _) => CALM_PASSES,
-            (true, true) => CALM_PASSES_WITH_REASONS,
-            // The simulated world can't skip passes, because each one is part of the run's digest.
-            (true, false) => return,
-        };
+        let every = if self.explains { CALM_PASSES_WITH_REASONS } else { CALM_PASSES };
         if self.changes.calm_passes == 0 || !self.changes.calm_passes.is_multiple_of(every) {
             return;
         }

@@ -55,7 +55,9 @@ pub(super) struct Driver {
     /// The jobs that others depend on.
     pub(super) waited_for: BTreeSet<JobId>,
     pub(super) turns: BTreeMap<JobId, (SimTime, Option<SimTime>)>,
-    /// The time and plan of the last pass, if reasons were requested.
+    /// For a snapshot: the passes that follow the last submission or end up to this time give reasons.
+    pub(super) explains_from: Option<SimTime>,
+    /// The time and plan of the last pass, if it gave reasons.
     pub(super) last: Option<(SimTime, Plan)>,
     pub(super) now: SimTime,
     /// The time of the last job submission, start or end.
@@ -120,6 +122,7 @@ impl Driver {
             index,
             submitted: 0,
             started: 0,
+            explains_from: None,
             last: None,
             live: BTreeMap::new(),
             progress: BTreeMap::new(),
@@ -143,11 +146,6 @@ impl Driver {
 
     pub(super) fn planned(&self, job: JobId) -> Option<&Planned> {
         self.jobs.get(*self.index.get(&job)?)
-    }
-
-    /// Turns on pending reasons. Call it before the replay starts.
-    pub(super) fn explain(&mut self) {
-        self.scheduler = Scheduler::new(self.policy().clone());
     }
 
     /// Processes the next event time at or before `until`. Returns `false` if there is none.
@@ -174,10 +172,8 @@ impl Driver {
         Ok(true)
     }
 
-    fn next_instant(&mut self) -> Option<SimTime> {
-        if self.first_pass.is_some() {
-            return self.first_pass;
-        }
+    /// When the next job is submitted or ends, or a service is scaled.
+    fn next_job_event(&mut self) -> Option<SimTime> {
         while let Some(&Reverse((end, job))) = self.ends.peek() {
             if self.live.get(&job).is_some_and(|live| live.end == end) {
                 break;
@@ -189,7 +185,14 @@ impl Driver {
         // A job stalled by a network failure has an end of `SimTime::MAX`. If failures are simulated, ignore that end
         // and wait for a repair.
         let end = end.filter(|end| *end < SimTime::MAX || self.environment.is_none());
-        let happens = [submit, end, self.next_scaling()].into_iter().flatten().min();
+        [submit, end, self.next_scaling()].into_iter().flatten().min()
+    }
+
+    fn next_instant(&mut self) -> Option<SimTime> {
+        if self.first_pass.is_some() {
+            return self.first_pass;
+        }
+        let happens = self.next_job_event();
         let wake = self.scheduler.wake_at(&self.cluster, self.now);
         match (happens, wake) {
             (Some(happens), Some(wake)) => Some(happens.min(wake)),
@@ -243,14 +246,15 @@ impl Driver {
 
     /// Runs one scheduling pass. Returns whether it freed nodes immediately, which calls for another.
     fn pass(&mut self) -> Result<bool, ReplayError> {
-        let plan = self.scheduler.plan(&self.cluster, self.now);
+        let explains =
+            self.explains_from.is_some_and(|from| self.next_job_event().is_none_or(|at| at > from));
+        self.scheduler.set_explains(explains);
+        let plan = self.scheduler.decide(&self.cluster, self.now);
         if let Some(error) = self.scheduler.custom_error() {
             return Err(ReplayError::Custom(error.clone()));
         }
         self.note_eviction_loop();
-        if self.scheduler.explains() {
-            self.last = Some((self.now, plan.clone()));
-        }
+        self.last = explains.then(|| (self.now, plan.clone()));
         for start in plan.starts {
             self.revise(start.job)?;
             self.start(start)?;

@@ -39,7 +39,7 @@ impl Forecast {
             pending.chain(cluster.running().map(|job| (&job.spec, job.history))).map(by_limit).collect();
         let index = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
         let (mut scheduler, copy) = scheduler.copy_with(cluster);
-        scheduler.explain_no_more();
+        scheduler.set_explains(false);
         let mut driver = Driver::of(scheduler, copy, jobs, index);
         (driver.now, driver.stirred, driver.submitted) = (now, now, driver.jobs.len());
         for running in cluster.running() {

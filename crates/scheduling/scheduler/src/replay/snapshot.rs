@@ -26,11 +26,21 @@ pub struct Snapshot {
 impl Snapshot {
     /// Processes all events up to and including `at`, and captures the resulting state.
     pub(super) fn take(mut replay: StepwiseReplay<'_>, at: SimTime) -> Result<Snapshot, ReplayError> {
-        replay.driver.explain();
+        // Only the last pass is kept, but Slurm's reasons cite the backfill cycle before it.
+        let params = replay.driver.policy().discipline.slurm_params();
+        let lead = params.map_or(SimDuration::ZERO, |params| params.longest_timer().saturating_mul(2));
+        let end = replay.driver.environment.as_ref().map_or(at, |environment| environment.until.min(at));
+        replay.driver.explains_from.get_or_insert(end - lead);
         while replay.advance(at)? {}
-        let mut driver = replay.driver;
-        let (pass_at, mut plan) =
-            driver.last.take().map_or((None, Plan::default()), |(pass_at, plan)| (Some(pass_at), plan));
+        let (pass_at, mut plan) = match replay.driver.last.take() {
+            Some((pass_at, mut plan)) => {
+                replay.driver.scheduler.add_queue_reasons(&mut plan, replay.cluster(), pass_at);
+                (Some(pass_at), plan)
+            }
+            // The event that was expected after the last pass didn't come, as when a job was slowed.
+            None => ((replay.driver.submitted > 0).then(|| replay.now()), replay.explain().without_starts()),
+        };
+        let driver = replay.driver;
         let (scheduler, cluster) = (driver.scheduler.clone(), driver.cluster.clone());
         // Leave out running attempts, whose spans would reveal their future end.
         let ended = driver.spans.iter().filter(|span| span.end <= at).cloned().collect();
@@ -57,5 +67,37 @@ impl Snapshot {
     pub fn ahead_of(&self, job: JobId) -> Option<Vec<JobId>> {
         let place = self.plan.waiting.iter().position(|waiting| waiting.job == job)?;
         Some(self.plan.waiting.iter().take(place).map(|waiting| waiting.job).collect())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use std::sync::Arc;
+
+    use switchyard_model::FleetSpec;
+    use switchyard_workload::Recipe;
+
+    use super::*;
+    use crate::{Family, Policy, ReplayOptions};
+
+    #[test]
+    fn the_last_plan_is_the_same_as_if_every_pass_gave_reasons() {
+        let fleet = Arc::new(FleetSpec::seed_lab().build().unwrap());
+        let jobs = "seed-lab:100:5".parse::<Recipe>().unwrap().generate(None).unwrap().jobs;
+        for name in Family::WholeJobs.names() {
+            let policy = Policy::named(name).unwrap();
+            for at in [2000, 6000].map(SimTime::from_secs) {
+                let [quiet, explained] = [None, Some(SimTime::ZERO)].map(|from| {
+                    let options = ReplayOptions::default();
+                    let mut replay =
+                        StepwiseReplay::new(Arc::clone(&fleet), &jobs, &policy, options).unwrap();
+                    replay.driver.explains_from = from;
+                    let snapshot = replay.snapshot(at).unwrap();
+                    (snapshot.pass_at, snapshot.plan)
+                });
+                assert_eq!(quiet, explained, "{name} at {at}");
+            }
+        }
     }
 }

@@ -16,7 +16,6 @@ impl State {
     /// Runs cycles until the scheduler has nothing more to do now, or has to wait for a running job to leave.
     pub(super) fn run_cycles(&mut self, pass: &mut Pass<'_>) {
         let now = pass.now;
-        self.reasons = None;
         let mut wake = None;
         for _ in 0..SPARE_CYCLES + 8 * pass.cluster.waiting() {
             self.has_news = false;

@@ -1,29 +1,41 @@
 //! Derives pending reasons from the decision steps that Kueue, Volcano or KAI recorded.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, JobId, Resources, SharedSort};
+use switchyard_model::{JobId, Resources, SharedSort, SimTime};
 use switchyard_queues::{QueueError, Step, StepKind, Verdict};
 
 use super::jobs::gate;
-use super::{State, dump};
+use super::{Quotas, State, dump};
 use crate::pass::Pass;
 use crate::queue::kubernetes::pods;
-use crate::{Pending, Reason};
+use crate::{Cluster, Pending, Reason, Waiting};
+
+impl Quotas {
+    /// Finds out why the scheduler holds the jobs that the last pass left waiting for a cycle.
+    pub(crate) fn add_reasons(&self, waiting: &mut [Waiting], cluster: &Cluster, now: SimTime) {
+        let mut queued =
+            waiting.iter_mut().filter(|job| matches!(job.reason, Reason::Queued { .. })).peekable();
+        let (Some(state), Some(_)) = (self.state(), queued.peek()) else { return };
+        // Use a copy of the random stream, so that computing reasons doesn't change later scheduling decisions.
+        let mut steps = state.scheduler.last_steps(now, &mut state.draws.clone());
+        for Waiting { job, reason, .. } in queued {
+            if let Some(last) = steps.remove(job) {
+                *reason = state.reason(*job, last, dump::contains(cluster, *job));
+            }
+        }
+    }
+}
 
 impl State {
     /// Gives every pending job a reason, by priority and then by arrival.
-    pub(super) fn explain(&mut self, pass: &mut Pass<'_>) {
+    pub(super) fn explain(&self, pass: &mut Pass<'_>) {
         let cluster = pass.cluster;
         let mut jobs: Vec<&Pending> =
             cluster.pending().filter(|job| !self.starting.contains(&job.spec.id)).collect();
-        if jobs.is_empty() {
-            return;
-        }
         jobs.shared_sort_by_cached_key(|job| Reverse(self.translator.priority(&job.spec, cluster)));
-        let reasons = self.reasons.take().unwrap_or_else(|| Arc::new(self.find_reasons(pass)));
+        let queued = next_cycle();
         for job in jobs {
             let id = job.spec.id;
             if let Some(outcome) = gate(job, pass) {
@@ -41,17 +53,9 @@ impl State {
             } else if let Some(jobs) = self.loops.found().filter(|jobs| jobs.contains(&id)) {
                 pass.note_reason(job, Reason::EvictionLoop { jobs: jobs.into() });
             } else {
-                pass.note_reason(job, reasons.get(&id).cloned().unwrap_or_else(next_cycle));
+                pass.note_reason(job, queued.clone());
             }
         }
-        self.reasons = Some(reasons);
-    }
-
-    fn find_reasons(&self, pass: &Pass<'_>) -> BTreeMap<JobId, Reason> {
-        // Use a copy of the random stream, so that computing reasons doesn't change later scheduling decisions.
-        let steps = self.scheduler.last_steps(pass.now, &mut self.draws.clone());
-        let reason = |(job, last)| (job, self.reason(job, last, dump::contains(pass.cluster, job)));
-        steps.into_iter().map(reason).collect_tree()
     }
 
     fn reason(&self, id: JobId, last: Step, is_dumped: bool) -> Reason {

@@ -40,7 +40,7 @@ use super::BoundPod;
 use super::kubernetes::pods;
 use crate::pass::Pass;
 use crate::state::Note;
-use crate::{Cluster, Pending, Reason, Running, SchedulerState};
+use crate::{Cluster, Pending, Running, SchedulerState};
 use holdings::{Holdings, statuses};
 use jobs::{Translator, gate};
 use loops::LoopDetector;
@@ -98,8 +98,6 @@ struct State {
     next_cycle: Option<SimTime>,
     loops: LoopDetector,
     decisions: Vec<Decision>,
-    /// The cached pending reason of each job. Running a scheduling cycle clears the cache.
-    reasons: Option<Arc<BTreeMap<JobId, Reason>>>,
 }
 
 impl Quotas {
@@ -233,7 +231,6 @@ impl State {
             next_cycle: None,
             loops: LoopDetector::default(),
             decisions: Vec::new(),
-            reasons: None,
         };
         if dump::of(cluster).is_some() {
             let lone = cluster.running().filter(|job| dump::lone_pod(cluster, job.spec.id).is_some());

@@ -127,6 +127,8 @@ pub struct LeaderController {
     planner: Planner,
     proposer: Proposer,
     plan: Arc<Plan>,
+    /// The plan with the reasons of Kueue, Volcano or KAI, once something has read them.
+    explained: OnceLock<Arc<Plan>>,
     planned_at: SimTime,
     /// Whether nothing has happened since the last pass.
     plan_is_current: bool,
@@ -183,6 +185,7 @@ impl LeaderController {
             broken: Broken::default(),
             pass_timer: PassTimer::default(),
             plan: Arc::default(),
+            explained: OnceLock::new(),
             planned_at: SimTime::ZERO,
             plan_is_current: false,
             idle_until: None,
@@ -223,8 +226,15 @@ impl LeaderController {
     }
 
     /// What its last scheduling pass decided.
-    pub const fn plan(&self) -> &Arc<Plan> {
-        &self.plan
+    pub fn plan(&self) -> &Arc<Plan> {
+        let Planner { scheduler, cluster } = &self.planner;
+        self.explained.get_or_init(|| {
+            let mut plan = Arc::clone(&self.plan);
+            if let (Some(_), Some(cluster)) = (scheduler.queue_scheduler(), cluster) {
+                scheduler.add_queue_reasons(Arc::make_mut(&mut plan), cluster, self.planned_at);
+            }
+            plan
+        })
     }
 
     /// The time of its last scheduling pass.

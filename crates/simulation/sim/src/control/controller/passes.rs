@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{AdvanceReservation, SimDuration, SimTime, Site};
-use switchyard_scheduler::{PassingBy, Plan, Reason, StepwiseReplay, Waiting};
+use switchyard_scheduler::StepwiseReplay;
 
 use super::planner::Planner;
 use super::sabotage::mislead;
@@ -80,18 +80,15 @@ impl LeaderController {
         let due = if has_passed { scheduler.wake_at(&cluster, replay.now()) } else { Some(context.now) };
         // Plan now so that pending reasons can be shown before the next pass. No job is started.
         let is_at_dump = cluster.queues().dump.as_ref().is_some_and(|dump| context.now <= dump.at);
-        let Plan { starts, reservations, waiting, .. } =
-            if is_at_dump && scheduler.policy().discipline.queue_kind().is_some() {
-                // This pass decides nothing, but it fills the queues.
-                scheduler.plan(&cluster, context.now)
-            } else {
-                replay.explain()
-            };
+        let plan = if is_at_dump && scheduler.policy().discipline.queue_kind().is_some() {
+            // This pass decides nothing, but it fills the queues.
+            scheduler.plan(&cluster, context.now)
+        } else {
+            replay.explain()
+        };
         self.planner = Planner { scheduler, cluster: Some(cluster) };
-        let reason = || Reason::NotReached { passing: PassingBy::Cycle };
-        let ready = starts.iter().map(|start| Waiting { job: start.job, reason: reason(), expected: None });
-        self.plan =
-            Arc::new(Plan { reservations, waiting: ready.chain(waiting).collect(), ..Plan::default() });
+        self.plan = Arc::new(plan.without_starts());
+        self.explained = Arc::clone(&self.plan).into();
         (self.planned_at, self.plan_is_current) = (context.now, has_passed);
         if let Some(at) = due.filter(|at| *at < SimTime::MAX) {
             self.want_pass_at(at, context);
@@ -143,7 +140,7 @@ impl LeaderController {
         let Some(cluster) = &mut self.planner.cluster else { return };
         context.passes += 1;
         cluster.follow_outages(context.now);
-        let mut plan = self.planner.scheduler.plan(cluster, context.now);
+        let mut plan = self.planner.scheduler.decide(cluster, context.now);
         self.proposer.decided = self.planner.scheduler.state(cluster);
         if let Some(error) = self.planner.scheduler.custom_error() {
             context.script_error = Some((self.planner.scheduler.policy().order.clone(), error.clone()));
@@ -153,7 +150,7 @@ impl LeaderController {
         }
         self.plan = Arc::new(plan);
         (self.planned_at, self.plan_is_current) = (context.now, true);
-        (self.forecast, self.played) = Default::default();
+        (self.explained, self.forecast, self.played) = Default::default();
         context.checker.planned(
             &self.planner.scheduler.policy().discipline,
             &self.plan,

@@ -60,6 +60,8 @@ impl LeaderController {
         cluster_state: &ClusterState,
         context: &SimContext,
     ) {
+        // Only the old scheduler can explain its last plan, which is shown until the next pass.
+        self.plan();
         let Planner { scheduler, cluster: Some(cluster) } = &mut self.planner else { return };
         let previous =
             std::mem::replace(scheduler, scheduler_for(context.policies.in_force(cluster_state.setting())));

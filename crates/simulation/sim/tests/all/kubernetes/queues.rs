@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_queues::{Action, Cause, StepKind};
-use switchyard_scheduler::{Family, Policy, ReplayOptions, StepwiseReplay};
+use switchyard_scheduler::{Family, Policy, Reason, ReplayOptions, StepwiseReplay};
 use switchyard_sim::faults::{Fault, FaultKind};
 use switchyard_sim::{Command, Event, Invariant, JobState, Sabotage, Scenario, World};
 
@@ -43,6 +43,27 @@ fn running(world: &World) -> Vec<u64> {
 fn replace_leader(world: &mut World) {
     let leader = world.leader().unwrap().0.id();
     world.apply(Command::CrashReplica(leader)).unwrap();
+}
+
+#[test]
+fn reasons_are_the_same_whenever_they_are_first_read() {
+    for policy in Family::Queues.names() {
+        let mut unread = world_of(&scenario(policy, TEAMS, BORROWING));
+        run_to(&mut unread, 60);
+        let plan = Arc::clone(unread.clone().plan().unwrap());
+        let reason = &plan.waiting[0].reason;
+        assert!(
+            matches!(reason, Reason::Queued { kind: StepKind::NoQuota | StepKind::NoRoom, .. }),
+            "{policy}"
+        );
+
+        // The leader replaces its scheduler a moment before the next pass.
+        unread.apply(Command::SetPolicy("easy".into())).unwrap();
+        while unread.queue_scheduler().is_some() {
+            unread.step();
+        }
+        assert_eq!(unread.plan(), Some(&plan), "{policy}");
+    }
 }
 
 #[test]
