@@ -9,15 +9,16 @@ use std::sync::Arc;
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{Fleet, JobId, NodeId};
 use switchyard_queues::kai::Portion;
-use switchyard_queues::{Binding, Job, Pod, QueueScheduler};
+use switchyard_queues::{Binding, Job, Kind, Pod, QueueScheduler};
 
 /// A whole GPU, in thousandths.
 const WHOLE: u32 = 1_000;
 
 /// The bindings of the scheduler's jobs that are on shared GPUs.
 pub(super) fn bindings(scheduler: &QueueScheduler) -> impl Iterator<Item = (JobId, Vec<Binding>)> {
-    scheduler
-        .jobs()
+    let jobs = (scheduler.kind() == Kind::Kai).then(|| scheduler.jobs());
+    jobs.into_iter()
+        .flatten()
         .filter(|job| is_on_shared_gpus(job))
         .map(|job| (job.id, job.bindings().cloned().collect()))
 }
