@@ -1,7 +1,7 @@
 //! A file of one disk: bytes in the page cache, and how far they are durable.
 //!
 //! Pages are shared between copies of the world and copied only when one of them writes, so that a copy costs a pointer
-//! per page.
+//! per page. A snapshot is the same on every replica, so it is shared between their files too.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -14,6 +14,10 @@ const SECTOR: usize = 512;
 /// An append-only file.
 #[derive(Clone, Debug, Default)]
 pub(super) struct File {
+    /// The bytes before the snapshot.
+    head: Vec<u8>,
+    snapshot: Arc<[u8]>,
+    /// The bytes after the snapshot.
     pages: Vec<Arc<Vec<u8>>>,
     len: usize,
     /// Bytes before this survive a loss of power.
@@ -35,13 +39,38 @@ impl File {
         PAGE * (self.pages.len() - last.map_or(0, |last| last + 1))
     }
 
+    /// Appends `bytes`. If they start the file and contain `snapshot`, that isn't copied.
+    pub(super) fn append_with(&mut self, bytes: &[u8], snapshot: &Arc<[u8]>) {
+        let last = bytes.len().saturating_sub(snapshot.len());
+        match (0..=last).find(|&at| bytes[at..].starts_with(snapshot)).filter(|_| self.len == 0) {
+            Some(at) => {
+                (self.head, self.snapshot) = (bytes[..at].to_vec(), Arc::clone(snapshot));
+                self.len = at + snapshot.len();
+                self.append(&bytes[self.len..]);
+            }
+            None => self.append(bytes),
+        }
+    }
+
+    /// The offset within the pages of the byte at `place`. It first moves the snapshot there if that is needed to change the byte.
+    fn in_pages(&mut self, place: usize) -> usize {
+        if let Some(offset) = place.checked_sub(self.head.len() + self.snapshot.len()) {
+            return offset;
+        }
+        let bytes = self.read();
+        *self = File { durable: self.durable, ..File::default() };
+        self.append(&bytes);
+        place
+    }
+
     pub(super) fn append(&mut self, mut bytes: &[u8]) {
         while !bytes.is_empty() {
-            if self.len.is_multiple_of(PAGE) {
+            let used = self.in_pages(self.len) % PAGE;
+            if used == 0 {
                 self.pages.push(Arc::new(Vec::with_capacity(PAGE)));
             }
             let Some(page) = self.pages.last_mut() else { return };
-            let (now, later) = bytes.split_at(bytes.len().min(PAGE - self.len % PAGE));
+            let (now, later) = bytes.split_at(bytes.len().min(PAGE - used));
             Arc::make_mut(page).extend_from_slice(now);
             self.len += now.len();
             bytes = later;
@@ -51,17 +80,20 @@ impl File {
     /// All bytes, as a process reads them.
     pub(super) fn read(&self) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(self.len);
+        bytes.extend_from_slice(&self.head);
+        bytes.extend_from_slice(&self.snapshot);
         self.pages.iter().for_each(|page| bytes.extend_from_slice(page));
         bytes
     }
 
     pub(super) fn truncate(&mut self, len: usize) {
         if len < self.len {
+            let end = self.in_pages(len);
             self.len = len;
             self.durable = self.durable.min(len);
-            self.pages.truncate(len.div_ceil(PAGE));
-            if let Some(last) = self.pages.last_mut().filter(|_| !len.is_multiple_of(PAGE)) {
-                Arc::make_mut(last).truncate(len % PAGE);
+            self.pages.truncate(end.div_ceil(PAGE));
+            if let Some(last) = self.pages.last_mut().filter(|_| !end.is_multiple_of(PAGE)) {
+                Arc::make_mut(last).truncate(end % PAGE);
             }
         }
     }
@@ -83,6 +115,7 @@ impl File {
 
     fn change(&mut self, range: Range<usize>, mut each: impl FnMut(&mut u8)) {
         for place in range.start..range.end.min(self.len) {
+            let place = self.in_pages(place);
             if let Some(page) = self.pages.get_mut(place / PAGE) {
                 Arc::make_mut(page).get_mut(place % PAGE).into_iter().for_each(&mut each);
             }
@@ -130,6 +163,25 @@ mod tests {
         assert_eq!(mixed.read()[..5_000], whole[..5_000]);
         assert!(mixed.read()[5_000..5_632].iter().all(|byte| *byte == 0));
         assert_eq!(mixed.read()[5_632..], whole[5_632..6_144]);
+    }
+
+    #[test]
+    fn a_shared_snapshot_reads_and_changes_like_any_other_bytes() {
+        let plain = file(10_000, 10_000);
+        let snapshot: Arc<[u8]> = plain.read()[20..5_000].into();
+        let mut shared = File::default();
+        shared.append_with(&plain.read(), &snapshot);
+        assert_eq!((Arc::strong_count(&snapshot), shared.pages.len()), (2, 2));
+        for place in [0, 20, 4_999, 5_000, 9_096, 9_999] {
+            let [own, other] = [&plain, &shared].map(|file| {
+                let mut file = file.clone();
+                file.flip(place, 3);
+                file.truncate(place + 1);
+                file.append(&[7; 5_000]);
+                file.read()
+            });
+            assert_eq!(own, other, "{place}");
+        }
     }
 
     #[test]

@@ -162,7 +162,11 @@ impl Disk {
             self.begin_file();
         }
         let file = self.next.as_mut().unwrap_or(&mut self.log);
-        file.append(&self.frame);
+        match &record.snapshot {
+            // Keeping a buffer of this size would double the memory that the snapshot takes.
+            Some(snapshot) => file.append_with(&std::mem::take(&mut self.frame), &snapshot.data),
+            None => file.append(&self.frame),
+        }
         if begins {
             self.begun_with = file.len();
         }
