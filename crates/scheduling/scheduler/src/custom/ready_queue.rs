@@ -1,8 +1,8 @@
 //! The eligible jobs of a textbook policy, which are kept in order between passes.
 //!
 //! These policies stop at the first job that doesn't fit. A pass therefore needs only the front of the queue, up to the
-//! job with which the requests exceed the whole cluster, and its cost doesn't grow with the rest. Only jobs with
-//! dependencies, begin times, reservations or account limits are checked again in every pass.
+//! job with which the requests exceed the whole cluster, and its cost doesn't grow with the rest. Only jobs whose
+//! eligibility can change at any time, as with a begin time or an account limit, are checked again in every pass.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,6 +12,7 @@ use super::ClusterView;
 use crate::Pending;
 use crate::pass::Pass;
 use crate::pass::ranking::Key;
+use crate::pass::watchlist::Watchlist;
 
 /// The turn of a job that round robin hasn't queued yet, and of every job under the other policies.
 const NO_TURN: u64 = u64::MAX;
@@ -25,7 +26,7 @@ pub(super) struct ReadyQueue {
     /// The [`fingerprint`] of `eligible`.
     fingerprint: u64,
     /// The pending jobs whose eligibility the next pass has to check.
-    unsettled: BTreeSet<JobId>,
+    unsettled: Watchlist,
     /// The jobs that count as ineligible until a job ends, a node changes, or a begin time or reservation comes.
     pub(super) blocked: BTreeSet<JobId>,
     /// The order in which round robin runs the pending and running jobs.
@@ -45,7 +46,7 @@ impl ReadyQueue {
     /// Applies the changes since the last pass.
     pub(super) fn apply_changes(&mut self, pass: &mut Pass<'_>) {
         let changes = pass.changes;
-        self.unsettled.extend(&self.blocked);
+        self.blocked.iter().for_each(|&job| self.unsettled.add(job));
         let mut blocked = std::mem::take(&mut self.blocked);
         if changes.anew || changes.nodes || changes.released || !changes.ended.is_empty() {
             blocked.clear();
@@ -62,18 +63,19 @@ impl ReadyQueue {
             }
             changes.arrived.iter().for_each(|&key| self.add(key));
         }
-        let mut unsettled = std::mem::take(&mut self.unsettled);
-        unsettled.retain(|&id| {
-            let Some(job) = pass.cluster.pending_job(id) else { return false };
+        for job in self.unsettled.take(pass) {
+            let id = job.spec.id;
             self.set_eligible(id, !blocked.contains(&id) && pass.ineligibility(job).is_none());
-            pass.eligibility_varies(job)
-        });
-        (self.unsettled, self.blocked) = (unsettled, blocked);
+            if pass.eligibility_varies(job) {
+                self.unsettled.keep(job, pass);
+            }
+        }
+        self.blocked = blocked;
     }
 
     fn add(&mut self, key: Key) {
         self.keys.insert(key.job, key);
-        self.unsettled.insert(key.job);
+        self.unsettled.add(key.job);
     }
 
     /// Returns whether that changed anything.

@@ -41,10 +41,8 @@ impl Gates {
     /// The job's gate, or `None` if every pass has to look at it.
     pub(crate) fn assign(&mut self, job: &Pending, cluster: &Cluster) -> Option<Gate> {
         job.rules.as_ref()?;
-        if let Some(unmet) =
-            job.spec.terms.after.iter().find(|dependency| cluster.met(dependency) != Met::Yes)
-        {
-            self.dependents.entry(unmet.job).or_default().push(job.spec.id);
+        if let Some(unmet) = first_unmet(job, cluster) {
+            self.dependents.entry(unmet).or_default().push(job.spec.id);
             return Some(Gate::DEPENDENCY);
         }
         let key = |cap: &Cap| Some([cap.sum?.into(), cap.most?, cap.charge(&least_usage(job))]);
@@ -73,6 +71,11 @@ impl Pass<'_> {
     }
 }
 
+/// The first job that `job` depends on and still waits for.
+pub(super) fn first_unmet(job: &Pending, cluster: &Cluster) -> Option<JobId> {
+    Some(job.spec.terms.after.iter().find(|dependency| cluster.met(dependency) != Met::Yes)?.job)
+}
+
 fn caps(job: &Pending) -> &[Cap] {
     job.rules.as_ref().map_or(&[], |rules| &rules.caps)
 }
@@ -87,12 +90,17 @@ pub(super) fn least_usage(job: &Pending) -> Used<'static> {
 #[derive(Clone, Debug, Default)]
 pub(super) struct GateCounts {
     without_gate: usize,
+    /// The jobs with an unmet dependency.
+    pub(super) blocked: usize,
     by_gate: Vec<(Gate, usize)>,
 }
 
 impl GateCounts {
     pub(super) fn count_mut(&mut self, gate: Option<Gate>) -> &mut usize {
         let Some(gate) = gate else { return &mut self.without_gate };
+        if gate == Gate::DEPENDENCY {
+            return &mut self.blocked;
+        }
         self.by_gate.retain(|(_, count)| *count > 0);
         let index = self.by_gate.iter().position(|(other, _)| *other == gate).unwrap_or_else(|| {
             self.by_gate.push((gate, 0));
@@ -102,6 +110,8 @@ impl GateCounts {
     }
 
     pub(super) fn are_all_closed(&self, skip: &Skip) -> bool {
-        self.without_gate == 0 && self.by_gate.iter().all(|&(gate, count)| count == 0 || skip.is_closed(gate))
+        self.without_gate == 0
+            && (self.blocked == 0 || skip.is_closed(Gate::DEPENDENCY))
+            && self.by_gate.iter().all(|&(gate, count)| count == 0 || skip.is_closed(gate))
     }
 }

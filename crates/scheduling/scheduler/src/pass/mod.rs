@@ -11,6 +11,7 @@ pub(crate) mod queue_tracker;
 pub(crate) mod ranking;
 pub(crate) mod standstill;
 mod topology;
+pub(crate) mod watchlist;
 
 use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeMap;
@@ -128,6 +129,11 @@ impl<'a> Pass<'a> {
     /// The pending job for this queue entry.
     pub(crate) fn job_of(&self, entry: &Entry) -> Option<&'a Pending> {
         self.cluster.pending_by(entry.handle)
+    }
+
+    /// The jobs that a walk through the queue has to look at. A job that is blocked by a dependency only needs a reason.
+    pub(crate) fn queue(&self) -> impl Iterator<Item = &'a Entry> + use<'a> {
+        self.ranking.walk(self.explains)
     }
 
     /// Finds a placement on which `job` can start now, or the reason that there is none. `cap` limits its use of each node.

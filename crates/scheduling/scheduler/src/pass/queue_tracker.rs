@@ -8,9 +8,12 @@ use crate::cluster::{Bookmark, Change, Handle};
 use crate::order::Ranker;
 use crate::pass::batch::Batches;
 use crate::pass::free_capacity::FreeCapacity;
-use crate::pass::gates::Gates;
+use crate::pass::gates::{Gates, first_unmet};
 use crate::pass::ranking::{Entry, Key, Ranking};
 use crate::{Cluster, Work};
+
+/// How many jobs a debug build checks in each pass. Checking all of a long queue would take quadratic time.
+const CHECKED_MAX: usize = 100;
 
 /// Whether a job was pending or running when the scheduler last saw it.
 #[derive(Clone, Copy, Debug)]
@@ -26,6 +29,8 @@ pub(crate) struct Changes {
     pub(crate) anew: bool,
     /// Jobs that entered the queue, sorted by key.
     pub(crate) arrived: Vec<Key>,
+    /// Jobs that were already pending, and whose dependencies are now all met.
+    pub(crate) unblocked: Vec<Key>,
     /// Jobs that started.
     pub(crate) started: Vec<JobId>,
     /// Jobs that stopped running.
@@ -55,11 +60,13 @@ impl Changes {
     /// Resets all fields, but keeps the vectors' allocations.
     fn clear(&mut self) {
         self.arrived.clear();
+        self.unblocked.clear();
         self.started.clear();
         self.ended.clear();
         self.withdrawn.clear();
         *self = Changes {
             arrived: std::mem::take(&mut self.arrived),
+            unblocked: std::mem::take(&mut self.unblocked),
             started: std::mem::take(&mut self.started),
             ended: std::mem::take(&mut self.ended),
             withdrawn: std::mem::take(&mut self.withdrawn),
@@ -168,6 +175,12 @@ impl QueueTracker {
         let switch_timeout = room.topology.next_switch_timeout(cluster, self.looked);
         self.looked = now;
         self.jobs_changed(cluster, ranker, now);
+        debug_assert!(self.ranking.entries().take(CHECKED_MAX).all(|entry| {
+            cluster.pending_by(entry.handle).is_some_and(|job| {
+                self.ranking.is_blocked(job) == entry.is_blocked()
+                    && (!entry.is_blocked() || first_unmet(job, cluster).is_some())
+            })
+        }));
         self.has_stale_ranks |= ranker.begin_pass(cluster, now);
         self.changes.reordered = now >= timers_resume && std::mem::take(&mut self.has_stale_ranks);
         self.changes.overtaken =
@@ -230,7 +243,11 @@ impl QueueTracker {
         changes.arrived.shared_sort();
         for &(job, _) in touched.iter() {
             for pending in gates.take_dependents(job).into_iter().filter_map(|job| cluster.pending_job(job)) {
-                ranking.set_gate(keys[pending.handle.index()], gates.assign(pending, cluster));
+                let (key, was_blocked) = (keys[pending.handle.index()], ranking.is_blocked(pending));
+                ranking.set_gate(key, gates.assign(pending, cluster));
+                if was_blocked && !ranking.is_blocked(pending) {
+                    changes.unblocked.push(key);
+                }
             }
         }
     }

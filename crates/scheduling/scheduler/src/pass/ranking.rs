@@ -142,6 +142,11 @@ impl Entry {
         }
     }
 
+    /// Whether the job has an unmet dependency.
+    pub(crate) fn is_blocked(&self) -> bool {
+        self.gate == Some(Gate::DEPENDENCY)
+    }
+
     /// The index of the job's partition in the site.
     pub(crate) const fn partition(&self) -> usize {
         self.partition as usize
@@ -164,7 +169,7 @@ impl Entry {
 }
 
 /// Matches the jobs that fit into `free`, and either are no longer than `left` or fit into `spare`.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct StartFilter {
     pub(crate) free: Resources,
     pub(crate) left: SimDuration,
@@ -174,7 +179,9 @@ pub(crate) struct StartFilter {
 
 impl StartFilter {
     fn lets(&self, entry: &Entry) -> bool {
-        self.free.covers(&entry.total) && (entry.limit <= self.left || self.spare.covers(&entry.total))
+        self.free.covers(&entry.total)
+            && (entry.limit <= self.left || self.spare.covers(&entry.total))
+            && !entry.is_blocked()
     }
 
     /// The largest size classes that fit the free and the spare capacity, for CPUs and for GPUs.
@@ -230,6 +237,10 @@ impl Block {
             .any(|(shortest, &(free, spare))| shortest[free] <= left.min(LONGEST) || shortest[spare] < NO_JOB)
     }
 
+    fn is_blocked(&self) -> bool {
+        self.gates.blocked == self.entries.len()
+    }
+
     fn last(&self) -> Option<Key> {
         self.entries.last().map(|entry| entry.key)
     }
@@ -240,16 +251,11 @@ impl Block {
 pub(crate) struct Ranking {
     blocks: Vec<Block>,
     len: usize,
+    /// Whether each pending job has an unmet dependency, indexed by handle.
+    blocked: Vec<bool>,
 }
 
 impl Ranking {
-    /// Builds a ranking from unsorted entries.
-    pub(crate) fn of(mut entries: Vec<Entry>) -> Ranking {
-        entries.sort_unstable_by_key(|entry| entry.key);
-        let blocks = entries.chunks(BLOCK_MAX / 2).map(|chunk| Block::of(chunk.to_vec())).collect();
-        Ranking { blocks, len: entries.len() }
-    }
-
     pub(crate) const fn len(&self) -> usize {
         self.len
     }
@@ -258,6 +264,8 @@ impl Ranking {
         let place = self.blocks.partition_point(|block| block.last() < Some(entry.key));
         let place = place.min(self.blocks.len().saturating_sub(1));
         self.len += 1;
+        self.blocked.resize(self.blocked.len().max(entry.handle.index() + 1), false);
+        self.blocked[entry.handle.index()] = entry.is_blocked();
         let Some(block) = self.blocks.get_mut(place) else {
             self.blocks.push(Block::of(vec![entry]));
             return;
@@ -300,6 +308,7 @@ impl Ranking {
         {
             *block.gates.count_mut(std::mem::replace(&mut block.entries[at].gate, gate)) -= 1;
             *block.gates.count_mut(gate) += 1;
+            self.blocked[block.entries[at].handle.index()] = block.entries[at].is_blocked();
         } else {
             debug_assert!(false, "job {} isn't in the queue", key.job);
         }
@@ -308,6 +317,17 @@ impl Ranking {
     /// All jobs in order.
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.blocks.iter().flat_map(|block| &block.entries)
+    }
+
+    /// Whether a pending job has an unmet dependency.
+    pub(crate) fn is_blocked(&self, job: &Pending) -> bool {
+        self.blocked.get(job.handle.index()) == Some(&true)
+    }
+
+    /// The jobs in order, with or without those that have an unmet dependency.
+    pub(super) fn walk(&self, with_blocked: bool) -> impl Iterator<Item = &Entry> {
+        let blocks = self.blocks.iter().filter(move |block| with_blocked || !block.is_blocked());
+        blocks.flat_map(|block| &block.entries).filter(move |entry| with_blocked || !entry.is_blocked())
     }
 
     /// All jobs in queue order, except those that `skip` covers. `skip` may change during the iteration.
@@ -329,7 +349,8 @@ impl Ranking {
         if !is_sorted {
             let mut entries = Vec::with_capacity(self.len);
             self.blocks.iter().for_each(|block| entries.extend_from_slice(&block.entries));
-            *self = Ranking::of(entries);
+            entries.sort_unstable_by_key(|entry| entry.key);
+            self.blocks = entries.chunks(BLOCK_MAX / 2).map(|chunk| Block::of(chunk.to_vec())).collect();
         }
         !is_sorted
     }
@@ -345,17 +366,18 @@ impl Ranking {
         &self,
         after: Option<Key>,
         mut start_filter: StartFilter,
-        mut look: impl FnMut(Key) -> Option<StartFilter>,
+        mut look: impl FnMut(&Entry) -> Option<StartFilter>,
     ) {
         let first = self.blocks.partition_point(|block| block.last() <= after);
         let mut classes = start_filter.classes();
         for block in self.blocks.iter().skip(first) {
-            if !block.may_pass(start_filter.left, &classes) {
+            if block.is_blocked() || !block.may_pass(start_filter.left, &classes) {
                 continue;
             }
             for entry in &block.entries {
                 if Some(entry.key) > after && start_filter.lets(entry) {
-                    match look(entry.key) {
+                    match look(entry) {
+                        Some(next) if next == start_filter => {}
                         Some(next) => (start_filter, classes) = (next, next.classes()),
                         None => return,
                     }
@@ -424,8 +446,8 @@ mod tests {
             prop_assert_eq!(&keys, &kept.keys().copied().collect::<Vec<_>>());
             let start_filter = StartFilter { free, left: SimDuration::from_secs(left), spare, fleet: FLEET };
             let mut seen = Vec::new();
-            ranking.sift(after.map(|rank| entry(rank, Resources::default(), 0).key), start_filter, |key| {
-                seen.push(key.job.0);
+            ranking.sift(after.map(|rank| entry(rank, Resources::default(), 0).key), start_filter, |entry| {
+                seen.push(entry.key.job.0);
                 Some(start_filter)
             });
             let lets = |total: &Resources, limit: u64| free.covers(total) && (limit <= left || spare.covers(total));

@@ -35,6 +35,7 @@ impl Conservative {
             freed |= held.until > pass.now;
         }
         for job in &changes.withdrawn {
+            self.unblock(*job);
             self.aside.retain(|who| who.key.job != *job);
             if let Some(booking) = self.reserved.remove(*job) {
                 let (from, until) = (booking.slot.at, booking.until());

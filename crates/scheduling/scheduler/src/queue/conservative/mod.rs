@@ -30,7 +30,7 @@ mod replan;
 mod reservation_list;
 mod saved;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{JobId, NodeId, Resources, SharedSort, SimTime};
@@ -77,6 +77,8 @@ pub(crate) struct Conservative {
     gaps: Gaps,
     /// The pending jobs without a reservation: new, ineligible, or not planned yet.
     aside: Vec<Waiter>,
+    /// The jobs that stay out of `aside` until their dependencies are met, each after its [`Waiter::fluid`].
+    blocked: BTreeSet<(bool, JobId)>,
     running: BTreeMap<JobId, Held>,
     /// The reservations of the jobs that the last pass decided to start.
     begun: Vec<Booking>,
@@ -167,11 +169,12 @@ impl Conservative {
         self.aside.insert(place, who);
     }
 
-    /// Adds the newly arrived jobs to those without a reservation.
+    /// Adds the newly arrived and unblocked jobs to those without a reservation.
     fn welcome(&mut self, pass: &Pass<'_>) {
         let keys = pass.changes.reordered.then(|| Keys::of(pass.ranking));
-        for key in &pass.changes.arrived {
-            let mut key = *key;
+        let mut new = pass.changes.unblocked.clone();
+        new.retain(|key| self.unblock(key.job));
+        for mut key in pass.changes.arrived.iter().copied().chain(new) {
             keys.iter().for_each(|keys| keys.renew(&mut key));
             self.wait(key, pass);
         }
@@ -180,8 +183,18 @@ impl Conservative {
 
     /// Adds a job to the list of jobs without a reservation, unless it can never fit the cluster.
     fn wait(&mut self, key: Key, pass: &Pass<'_>) {
-        let job = pass.job(key).filter(|job| job.request.fits_fleet());
-        self.aside.extend(job.map(|job| Waiter::new(key, job, pass.cluster)));
+        let Some(job) = pass.job(key).filter(|job| job.request.fits_fleet()) else { return };
+        let who = Waiter::new(key, job, pass.cluster);
+        if pass.ranking.is_blocked(job) {
+            self.blocked.insert((who.fluid, key.job));
+        } else {
+            self.aside.push(who);
+        }
+    }
+
+    /// Returns whether the job was blocked.
+    fn unblock(&mut self, job: JobId) -> bool {
+        self.blocked.remove(&(false, job)) || self.blocked.remove(&(true, job))
     }
 
     /// Books the new and newly eligible jobs in queue order, without moving any reservation.

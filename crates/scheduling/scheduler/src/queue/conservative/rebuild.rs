@@ -20,6 +20,7 @@ impl Conservative {
             promised.extend(reserved.map(|booking| (booking.who.key.job, booking)));
         }
         self.aside.clear();
+        self.blocked.clear();
         let mut kept: Vec<Booking> = Vec::new();
         for key in pass.ranking.keys() {
             match promised.remove(&key.job).zip(pass.job(key)) {

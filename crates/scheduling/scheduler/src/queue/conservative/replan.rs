@@ -13,18 +13,22 @@ impl Conservative {
     /// If no capacity was freed early, every job would get the same slot again. So only jobs without a slot
     /// are planned, unless one of them is ahead of a job that has one.
     pub(super) fn replan(&mut self, pass: &mut Pass<'_>, freed: bool) {
-        let solid = self.aside.iter().any(|who| !who.fluid);
-        let needs_nodes = solid && !self.table.is_by_node();
+        let needs_nodes = !self.table.is_by_node() && self.has_solid_without_slot();
         let due = self.reserved.iter().any(|booking| booking.slot.at <= pass.now);
         let settles = due && self.places_by_rule(pass);
         if freed || settles || needs_nodes || pass.changes.reordered || self.is_overtaken(pass) {
             let planned = self.reserved.take_all().into_iter().map(|booking| booking.who);
             self.aside.extend(planned);
             self.aside.shared_sort_by_key(|who| who.key);
-            let by_node = self.by_node || self.aside.iter().any(|who| !who.fluid);
+            let by_node = self.by_node || self.has_solid_without_slot();
             self.survey(by_node, pass);
         }
         self.plan_on(pass);
+    }
+
+    /// Whether a job without a slot needs specific nodes.
+    fn has_solid_without_slot(&self) -> bool {
+        self.blocked.first().is_some_and(|(fluid, _)| !fluid) || self.aside.iter().any(|who| !who.fluid)
     }
 
     /// Whether an eligible job without a slot is ahead of a job that has one.
@@ -51,7 +55,9 @@ impl Conservative {
         // Rules other than first fit depend on all reservations, including those of later jobs.
         let first_fit = pass.policy.placement == PlacementRule::FirstFit;
         // A job keeps its slot while limits or advance reservations make others ineligible.
-        let plain = pass.cluster.kept().is_empty() && waiters.iter().all(|who| who.rules.is_none());
+        let plain = pass.cluster.kept().is_empty()
+            && self.blocked.is_empty()
+            && waiters.iter().all(|who| who.rules.is_none());
         let may_stop = !pass.explains && plain && (first_fit || !self.table.is_by_node());
         while !waiters.is_empty() {
             if may_stop && lasting {

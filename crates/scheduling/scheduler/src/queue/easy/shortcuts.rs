@@ -1,6 +1,7 @@
 //! Walks the queue for EASY backfill, and skips the work whose result is already known.
 //!
 //! - While jobs only arrive, the heads and their reservations stay valid, so a pass considers just the new jobs.
+//! - A job that is blocked by a dependency isn't looked at until that changes.
 //! - Behind the head, an index of the queue finds the jobs that are small or short enough.
 //! - A request that would delay a head isn't placed again in the same pass.
 
@@ -72,15 +73,14 @@ impl EasyBackfill {
 
     fn consider_arrivals(&mut self, pass: &mut Pass<'_>) {
         for &key in &pass.changes.arrived {
-            self.consider(key, pass);
+            self.consider_job(key, pass.job(key), pass);
         }
         self.add_reservations(pass);
     }
 
     fn consider_all(&mut self, pass: &mut Pass<'_>) {
-        let ranking = pass.ranking;
         if pass.explains || !pass.cluster.is_uniform() {
-            for entry in ranking.entries() {
+            for entry in pass.queue() {
                 if !pass.explains && !self.heads.is_empty() && is_full(&pass.room.free()) {
                     break;
                 }
@@ -88,20 +88,20 @@ impl EasyBackfill {
             }
             return self.add_reservations(pass);
         }
-        let mut keys = ranking.keys();
+        let mut queue = pass.queue();
         let head = loop {
-            let Some(key) = keys.next() else { return self.add_reservations(pass) };
-            self.consider(key, pass);
+            let Some(entry) = queue.next() else { return self.add_reservations(pass) };
+            self.consider_job(entry.key, pass.job_of(entry), pass);
             // A job that is blocked by an endless advance reservation has no shadow time, so any later job may start before it.
             let is_strict = pass.policy.discipline == Discipline::Strict;
             if self.heads.first().is_some_and(|head| is_strict || head.constraint.is_some()) {
-                break key;
+                break entry.key;
             }
         };
         self.add_reservations(pass);
         let Some(start_filter) = self.start_filter(pass) else { return };
-        ranking.sift(Some(head), start_filter, |key| {
-            self.consider(key, pass);
+        pass.ranking.sift(Some(head), start_filter, |entry| {
+            self.consider_job(entry.key, pass.job_of(entry), pass);
             self.start_filter(pass)
         });
     }
@@ -118,11 +118,6 @@ impl EasyBackfill {
             spare,
             fleet,
         })
-    }
-
-    /// Starts the job with this queue key if possible, and otherwise records why it stays pending.
-    fn consider(&mut self, key: Key, pass: &mut Pass<'_>) {
-        self.consider_job(key, pass.job(key), pass);
     }
 
     /// Like [`find_placement`](Self::find_placement), but remembers its refusals.

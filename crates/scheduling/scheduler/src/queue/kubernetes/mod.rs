@@ -32,6 +32,7 @@ use self::named::Gpus;
 use crate::cluster::Rules;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
+use crate::pass::watchlist::Watchlist;
 use crate::{Cluster, Pending, Reason};
 
 pub use pods::BoundPod;
@@ -58,13 +59,16 @@ pub(crate) struct Kubernetes {
     /// kube-scheduler's state, with the pods of admitted and running jobs. `None` until the next pass rebuilds it.
     gangs: Option<Gangs>,
     admitted: BTreeMap<JobId, Admitted>,
+    /// Pending jobs that every pass has to check, because a hold or limit may make them ineligible.
+    watched: Watchlist,
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
     next: Option<SimTime>,
 }
 
 impl Kubernetes {
     pub(crate) fn new(profile: Profile) -> Self {
-        Kubernetes { profile, gangs: None, admitted: BTreeMap::new(), broken: Arc::default(), next: None }
+        let (admitted, watched, broken) = Default::default();
+        Kubernetes { profile, gangs: None, admitted, watched, broken, next: None }
     }
 
     pub(crate) fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
@@ -179,6 +183,7 @@ impl Kubernetes {
             );
         }
         self.broken = Arc::clone(cluster.all_broken());
+        self.watched.add_all(cluster);
         self.admitted.retain(|id, admitted| {
             let job = cluster.pending_job(*id).filter(|_| !admitted.bound.is_empty());
             job.map(|job| admitted.create_pods(job, &mut gangs, cluster, now)).is_some()
@@ -189,11 +194,14 @@ impl Kubernetes {
     /// Creates the pods of jobs that may start, and deletes those of jobs that no longer may.
     fn admit(&mut self, gangs: &mut Gangs, pass: &mut Pass<'_>) {
         let (cluster, now) = (pass.cluster, pass.now);
-        for job in cluster.pending() {
-            let id = job.spec.id;
-            match (self.admitted.get(&id).map(|admitted| admitted.starts), gate(job, pass)) {
-                (None, None) => self.admitted.entry(id).or_default().create_pods(job, gangs, cluster, now),
-                (Some(false), Some(_)) => {
+        for job in self.watched.take(pass) {
+            let (id, is_held) = (job.spec.id, gate(job, pass).is_some());
+            if is_held || job.rules.is_some() {
+                self.watched.keep(job, pass);
+            }
+            match (self.admitted.get(&id).map(|admitted| admitted.starts), is_held) {
+                (None, false) => self.admitted.entry(id).or_default().create_pods(job, gangs, cluster, now),
+                (Some(false), true) => {
                     self.admitted.remove(&id);
                     gangs.remove(id, now);
                 }

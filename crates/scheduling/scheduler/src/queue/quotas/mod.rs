@@ -39,6 +39,7 @@ use switchyard_queues::{Admission, Decision, Job, Kind, PodKey, QueueError, Queu
 use super::BoundPod;
 use super::kubernetes::pods;
 use crate::pass::Pass;
+use crate::pass::watchlist::Watchlist;
 use crate::state::Note;
 use crate::{Cluster, Pending, Running, SchedulerState};
 use holdings::{Holdings, statuses};
@@ -91,8 +92,8 @@ struct State {
     starting: BTreeSet<JobId>,
     /// Running jobs that were evicted, and whose pods are terminating.
     evicted: BTreeSet<JobId>,
-    /// Pending jobs that every pass has to check, because a hold, dependency or limit may make them ineligible.
-    watched: BTreeSet<JobId>,
+    /// Pending jobs that every pass has to check, because a hold or limit may make them ineligible.
+    watched: Watchlist,
     /// Whether jobs, pods or nodes have changed since the last scheduling cycle.
     has_news: bool,
     next_cycle: Option<SimTime>,
@@ -226,7 +227,7 @@ impl State {
             lone_pods: BTreeMap::new(),
             starting: BTreeSet::new(),
             evicted: BTreeSet::new(),
-            watched: cluster.pending().map(|job| job.spec.id).collect(),
+            watched: Watchlist::default(),
             has_news: true,
             next_cycle: None,
             loops: LoopDetector::default(),
@@ -238,6 +239,7 @@ impl State {
                 lone.filter_map(|job| Some((job.spec.id, job.placement.nodes().next()?))).collect_tree();
             cluster.fleet().nodes().iter().for_each(|node| state.update_other_pods(node.id, cluster, now));
         }
+        state.watched.add_all(cluster);
         state.add_running(&mut held, cluster, now)?;
         let is_first_pass = dump::of(cluster).is_some_and(|dump| now <= dump.at + CYCLE_PERIOD);
         for pending in cluster.pending().filter(|job| dump::lone_pod(cluster, job.spec.id).is_none()) {
@@ -312,7 +314,6 @@ impl State {
         for job in &changes.started {
             is_expected &= self.starting.remove(job);
             self.bound.remove(job);
-            self.watched.remove(job);
         }
         for &id in changes.ended.iter().chain(&changes.withdrawn) {
             let has_run = self.starting.remove(&id) || self.is_complete(id);
@@ -327,12 +328,10 @@ impl State {
                 }
             } else if has_run || pending.is_none() {
                 self.remove(id, pass);
-                self.watched.remove(&id);
                 self.loops.reset();
             }
         }
         for key in &changes.arrived {
-            self.watched.insert(key.job);
             // Only a new job resets loop detection, because a requeued victim may be part of an eviction loop.
             if cluster.pending_job(key.job).is_some_and(|job| job.attempt == 1) {
                 self.loops.reset();
@@ -359,7 +358,6 @@ impl State {
         let is_lost = |node: u32| !cluster.is_available(NodeId(node));
         for pending in cluster.pending() {
             let id = pending.spec.id;
-            self.watched.insert(id);
             let Some(job) = self.scheduler.job(id) else { continue };
             if job.nodes().any(is_lost) {
                 let (admission, pods) = (job.admission.clone(), self.bound.remove(&id));
@@ -391,10 +389,8 @@ impl State {
     /// Adds the watched jobs that have become eligible to the scheduler, and removes those that have become ineligible.
     fn check_watched(&mut self, pass: &mut Pass<'_>) {
         let cluster = pass.cluster;
-        let mut jobs: Vec<&Pending> = self.watched.iter().filter_map(|&id| cluster.pending_job(id)).collect();
+        let mut jobs = self.watched.take(pass);
         jobs.retain(|job| dump::lone_pod(cluster, job.spec.id).is_none());
-        jobs.shared_sort_by_key(|job| (job.submitted, job.spec.id));
-        self.watched.clear();
         for job in jobs {
             let id = job.spec.id;
             let is_held = gate(job, pass).is_some() || !self.scheduler.has_queue(&job.spec.account);
@@ -407,7 +403,7 @@ impl State {
                 _ => {}
             }
             if is_held || job.rules.is_some() {
-                self.watched.insert(id);
+                self.watched.keep(job, pass);
             }
         }
     }
@@ -484,7 +480,7 @@ impl State {
             } else {
                 // A job that started earlier took a license, named resource or remaining limit that this job needs.
                 self.remove(id, pass);
-                self.watched.insert(id);
+                self.watched.add(id);
                 if !pass.starts.is_empty() {
                     self.next_cycle = self.next_cycle.into_iter().chain([pass.now + CYCLE_PERIOD]).min();
                 }
