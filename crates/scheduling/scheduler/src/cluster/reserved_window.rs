@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 
-use switchyard_model::{Fleet, SharedSort, SimTime, Site};
+use switchyard_model::{Fleet, NodeId, SharedSort, SimDuration, SimTime, Site};
 
 use super::NodeSet;
 
@@ -18,6 +18,7 @@ pub(crate) struct ReservedWindow {
 
 impl ReservedWindow {
     /// Whether the reservation overlaps this interval, which closes its nodes to other jobs.
+    #[cfg(test)]
     pub(crate) fn shuts(&self, from: SimTime, to: SimTime) -> bool {
         from < self.end && to > self.start
     }
@@ -28,11 +29,15 @@ impl ReservedWindow {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ReservedWindows {
     windows: Vec<ReservedWindow>,
-    /// Indexes into `windows`, sorted by start time. Each is paired with the latest end of that window and all earlier ones.
-    by_start: Vec<(usize, SimTime)>,
+    by_start: Index,
+    /// The windows of each node, up to the last node that has any.
+    by_node: Vec<Index>,
     /// The start and end times of all reservations, sorted.
     edges: Vec<SimTime>,
 }
+
+/// Positions of windows, sorted by start time. Each is paired with the latest end of that window and all earlier ones.
+type Index = Vec<(usize, SimTime)>;
 
 impl ReservedWindows {
     pub(super) fn of(fleet: &Fleet, site: &Site) -> ReservedWindows {
@@ -49,14 +54,20 @@ impl ReservedWindows {
         let mut starts: Vec<(u64, usize)> =
             windows.iter().map(|window| window.start.as_micros()).zip(0..).collect();
         starts.shared_sort();
-        let by_start = starts.into_iter().scan(SimTime::ZERO, |latest_end, (_, place)| {
-            *latest_end = windows[place].end.max(*latest_end);
-            Some((place, *latest_end))
-        });
-        let by_start = by_start.collect();
+        let (mut by_start, mut by_node) = (Index::new(), Vec::new());
+        for (_, place) in starts {
+            let ReservedWindow { nodes, end, .. } = &windows[place];
+            let add =
+                |index: &mut Index| index.push((place, index.last().map_or(*end, |last| last.1.max(*end))));
+            add(&mut by_start);
+            for node in nodes.iter() {
+                by_node.resize_with(by_node.len().max(node.index() + 1), Index::new);
+                add(&mut by_node[node.index()]);
+            }
+        }
         let mut edges: Vec<SimTime> = windows.iter().flat_map(|window| [window.start, window.end]).collect();
         edges.shared_sort();
-        ReservedWindows { windows, by_start, edges }
+        ReservedWindows { windows, by_start, by_node, edges }
     }
 
     /// The windows that overlap a period, in order of start, with their positions in the site's list.
@@ -65,9 +76,52 @@ impl ReservedWindows {
         from: SimTime,
         to: SimTime,
     ) -> impl Iterator<Item = (usize, &ReservedWindow)> {
-        let first = self.by_start.partition_point(|(_, latest_end)| *latest_end <= from);
-        let windows = self.by_start[first..].iter().map(|&(place, _)| (place, &self.windows[place]));
-        windows.take_while(move |(_, window)| window.start < to).filter(move |(_, window)| window.end > from)
+        self.after(&self.by_start, from).take_while(move |(_, window)| window.start < to)
+    }
+
+    /// The windows of `index` that end after `from`.
+    fn after<'a>(
+        &'a self,
+        index: &'a [(usize, SimTime)],
+        from: SimTime,
+    ) -> impl Iterator<Item = (usize, &'a ReservedWindow)> {
+        let first = index.partition_point(|(_, latest_end)| *latest_end <= from);
+        let windows = index[first..].iter().map(|&(place, _)| (place, &self.windows[place]));
+        windows.filter(move |(_, window)| window.end > from)
+    }
+
+    /// A node's windows that end after `from`, in order of start, except for the one at position `own`.
+    pub(crate) fn on(
+        &self,
+        node: NodeId,
+        own: Option<usize>,
+        from: SimTime,
+    ) -> impl Iterator<Item = &ReservedWindow> {
+        let index = self.by_node.get(node.index()).map_or(&[][..], Vec::as_slice);
+        self.after(index, from).filter(move |(place, _)| own != Some(*place)).map(|(_, window)| window)
+    }
+
+    /// The first gap of at least `length` between a node's windows, from `from` on. The window at position `own` is ignored.
+    pub(crate) fn gap(
+        &self,
+        node: NodeId,
+        own: Option<usize>,
+        from: SimTime,
+        length: SimDuration,
+    ) -> (SimTime, SimTime) {
+        let mut begin = from;
+        for window in self.on(node, own, from) {
+            if begin + length <= window.start {
+                return (begin, window.start);
+            }
+            begin = begin.max(window.end);
+        }
+        (begin, SimTime::MAX)
+    }
+
+    /// How many windows start before `time`.
+    pub(crate) fn begun_before(&self, time: SimTime) -> usize {
+        self.by_start.partition_point(|&(place, _)| self.windows[place].start < time)
     }
 
     /// The reservation start and end times at or after `now`, sorted.
@@ -76,7 +130,7 @@ impl ReservedWindows {
     }
 
     /// The first moment after `now` at which a window begins or ends.
-    pub(super) fn next_turn(&self, now: SimTime) -> Option<SimTime> {
+    pub(crate) fn next_turn(&self, now: SimTime) -> Option<SimTime> {
         self.edges_from(now).iter().copied().find(|edge| *edge > now)
     }
 }
@@ -93,7 +147,7 @@ impl Deref for ReservedWindows {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use proptest::prelude::*;
-    use switchyard_model::{FleetSpec, NodeId, Resources};
+    use switchyard_model::{FleetSpec, Resources};
 
     use super::*;
 
@@ -113,9 +167,11 @@ mod tests {
             from in 0u64..50,
             length in 0u64..20,
         ) {
+            let fleet = FleetSpec::uniform("test", 2, Resources::cpus(1)).build().unwrap();
             let window = |&(start, end): &(u64, u64)| {
+                let nodes = NodeSet::of(&fleet, |node| u64::from(node.0) == end % 2);
                 let (start, end) = (SimTime::from_secs(start), SimTime::from_secs(end));
-                ReservedWindow { nodes: NodeSet::default(), start, end, deadline: end }
+                ReservedWindow { nodes, start, end, deadline: end }
             };
             let windows = ReservedWindows::indexed(periods.iter().map(window).collect());
             let (from, to) = (SimTime::from_secs(from), SimTime::from_secs(from + length));
@@ -124,6 +180,14 @@ mod tests {
             found.sort_unstable();
             let scanned: Vec<usize> = (0..windows.len()).filter(|&place| windows[place].shuts(from, to)).collect();
             prop_assert_eq!(found, scanned);
+            let (node, length) = (NodeId(1), SimDuration::from_secs(length));
+            let is_open = |at: &SimTime| {
+                windows.iter().skip(1).all(|window| !window.nodes.contains(node) || !window.shuts(*at, *at + length))
+            };
+            let first = (0..=50).map(SimTime::from_secs).filter(|at| *at >= from).find(is_open);
+            let (begin, end) = windows.gap(node, Some(0), from, length);
+            prop_assert_eq!(Some(begin), first);
+            prop_assert!(is_open(&(end - length)));
             let edges = windows.iter().flat_map(|window| [window.start, window.end]);
             prop_assert_eq!(windows.next_turn(from), edges.filter(|edge| *edge > from).min());
         }

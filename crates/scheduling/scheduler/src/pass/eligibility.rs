@@ -74,6 +74,11 @@ impl Pass<'_> {
         })
     }
 
+    /// Whether [`Pass::ineligibility_with_reservations`] has an answer.
+    pub(crate) fn is_ineligible_or_kept_out(&mut self, job: &Pending) -> bool {
+        self.ineligibility(job).is_some() || is_kept_out(self.cluster, self.room, job, &mut self.unreserved)
+    }
+
     /// Why a job gets no planned start, such as a dependency, a limit or unavailable nodes. Such a job blocks no other job.
     pub(crate) fn ineligibility(&mut self, job: &Pending) -> Option<PassOutcome> {
         if !job.request.fits_fleet() {
@@ -181,8 +186,17 @@ pub(crate) fn kept_from(
     job: &Pending,
     known: &mut ShapeMemo<u64, Demand>,
 ) -> Option<usize> {
-    let reservation = room.reservation_in_the_way(job)?;
-    let open =
-        known.get(&room.demand(job), || parts_if_empty(cluster, job, |node| !room.is_kept_from(job, node)));
-    (open < u64::from(job.request.parts())).then_some(reservation)
+    is_kept_out(cluster, room, job, known).then(|| room.reservations_in_the_way(job).min())?
+}
+
+fn is_kept_out(
+    cluster: &Cluster,
+    room: &FreeCapacity,
+    job: &Pending,
+    known: &mut ShapeMemo<u64, Demand>,
+) -> bool {
+    let count = || parts_if_empty(cluster, job, |node| !room.is_kept_from(job, node));
+    room.is_too_long(job)
+        || room.reservations_in_the_way(job).next().is_some()
+            && known.get(&room.demand(job), count) < u64::from(job.request.parts())
 }

@@ -25,6 +25,10 @@ pub(crate) struct FreeCapacity {
     fleet: Option<Arc<Fleet>>,
     /// The nodes of advance reservations.
     kept: Arc<ReservedWindows>,
+    /// A run from now that ends after this time overlaps an advance reservation on every node.
+    horizon: SimTime,
+    /// When the next advance reservation starts or ends. `horizon` is valid until then.
+    next_turn: Option<SimTime>,
     /// GPUs that don't work.
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
     now: SimTime,
@@ -49,8 +53,15 @@ pub(crate) struct Demand {
     /// The job's segments, maximum node count and topology index. `None` if the topology doesn't restrict the job.
     topology: Option<(Segments, Option<u32>, Option<usize>)>,
     reservation: Option<usize>,
-    /// How many advance reservations the job's run overlaps. A count is enough, since a longer job overlaps a superset.
+    /// How many advance reservations start before the job ends. A count is enough, since a longer job overlaps a superset.
     meets: usize,
+}
+
+impl Demand {
+    /// Whether this is the same request as `other`, with at least the same advance reservations in its way.
+    pub(super) fn is_no_easier_than(&self, other: &Demand) -> bool {
+        self.meets >= other.meets && Demand { meets: other.meets, ..*self } == *other
+    }
 }
 
 impl FreeCapacity {
@@ -65,7 +76,7 @@ impl FreeCapacity {
                 .restricting(job)
                 .map(|_| (job.options().segments, job.max_nodes(), self.topology.index_of(job))),
             reservation: job.reservation(),
-            meets: self.kept.during(self.now, self.now + job.time_left()).count(),
+            meets: self.kept.begun_before(self.now + job.time_left()),
         }
     }
 
@@ -93,6 +104,7 @@ impl FreeCapacity {
     pub(crate) fn rebuild(&mut self, cluster: &Cluster, now: SimTime) {
         self.fleet = Some(Arc::clone(cluster.fleet()));
         self.kept = Arc::clone(cluster.kept());
+        (self.horizon, self.next_turn) = (SimTime::MAX, None);
         self.nodes.clear();
         self.nodes.extend_from_slice(cluster.nodes());
         self.tree.rebuild(self.nodes.iter().map(usable));
@@ -129,6 +141,14 @@ impl FreeCapacity {
             self.refresh(cluster, node);
         }
         self.now = now;
+        let next_turn = self.kept.next_turn(now);
+        if std::mem::replace(&mut self.next_turn, next_turn) != next_turn {
+            let next = |node| self.kept.on(node, None, now).next().map(|kept| kept.start);
+            let mut nodes = (0..).map(NodeId).take(self.nodes.len());
+            self.horizon = nodes
+                .try_fold(SimTime::ZERO, |last, node| Some(last.max(next(node)?)))
+                .unwrap_or(SimTime::MAX);
+        }
         if !Arc::ptr_eq(&self.broken, cluster.all_broken()) {
             self.broken = Arc::clone(cluster.all_broken());
         }
@@ -222,14 +242,35 @@ impl FreeCapacity {
     }
 
     fn is_kept_at(&self, job: &Pending, node: NodeId, at: SimTime) -> bool {
-        !self.kept.is_empty() && self.shutting(at, job).any(|(_, kept)| kept.nodes.contains(node))
+        !self.kept.is_empty() && self.keeping(job, node, at).is_some()
     }
 
-    /// The first advance reservation that currently blocks some of the job's nodes.
-    pub(crate) fn reservation_in_the_way(&self, job: &Pending) -> Option<usize> {
+    /// The first advance reservation that closes a node to a job that starts `at`.
+    fn keeping(&self, job: &Pending, node: NodeId, at: SimTime) -> Option<&ReservedWindow> {
+        self.kept.on(node, job.reservation(), at).next().filter(|kept| kept.start < at + job.time_left())
+    }
+
+    /// Whether the job can't start now because it would overlap an advance reservation on every node.
+    pub(crate) fn is_too_long(&self, job: &Pending) -> bool {
+        let is_too_long = self.now + job.time_left() > self.horizon
+            && job.reservation().is_none()
+            && job.request.parts() > 0;
+        debug_assert!(
+            !is_too_long || (0..).map(NodeId).take(self.nodes.len()).all(|node| self.is_kept_from(job, node))
+        );
+        is_too_long
+    }
+
+    /// The site's advance reservations.
+    pub(crate) fn kept(&self) -> &ReservedWindows {
+        &self.kept
+    }
+
+    /// The indexes of the advance reservations that currently block some of the job's nodes.
+    pub(crate) fn reservations_in_the_way(&self, job: &Pending) -> impl Iterator<Item = usize> {
         let is_in_the_way =
             |kept: &ReservedWindow| job.machines.only.as_ref().is_none_or(|only| only.meets(&kept.nodes));
-        self.shutting(self.now, job).filter(|(_, kept)| is_in_the_way(kept)).map(|(place, _)| place).min()
+        self.shutting(self.now, job).filter(move |(_, kept)| is_in_the_way(kept)).map(|(place, _)| place)
     }
 
     /// The advance reservations, with their indexes, whose nodes the job can't use if it starts at `start`.
@@ -322,8 +363,7 @@ impl FreeCapacity {
             if let Some((free, gpus)) = self.usable_by(job, from) {
                 return Some((from, free, gpus));
             }
-            if let Some((_, kept)) = self.shutting(self.now, job).find(|(_, kept)| kept.nodes.contains(from))
-            {
+            if let Some(kept) = self.keeping(job, from, self.now) {
                 from = kept.nodes.next_outside(from);
             } else if job.machines.contains(from) {
                 from = NodeId(from.0 + 1);

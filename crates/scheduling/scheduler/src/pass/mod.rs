@@ -140,7 +140,7 @@ impl<'a> Pass<'a> {
     pub(crate) fn attempt(&self, job: &Pending, cap: Option<&[Resources]>) -> Result<Placement, PassOutcome> {
         let place = || {
             let demand = self.room.demand(job);
-            if self.refused.borrow().contains(&demand) {
+            if self.refused.borrow().iter().any(|refused| demand.is_no_easier_than(refused)) {
                 return None;
             }
             let placement = self.policy.rule().place(job, self.room, cap);

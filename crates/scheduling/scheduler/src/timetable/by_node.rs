@@ -100,8 +100,8 @@ impl ByNode {
         from: SimTime,
         to: SimTime,
     ) -> Option<SimTime> {
-        let others = self.kept.during(from, to).filter(|(place, _)| job.reservation() != Some(*place));
-        others.filter(|(_, kept)| kept.nodes.contains(node)).map(|(_, kept)| kept.end).max()
+        let others = self.kept.on(node, job.reservation(), from);
+        others.take_while(|kept| kept.start < to).map(|kept| kept.end).max()
     }
 
     /// The lowest-numbered nodes that are free over the whole slot, at the earliest moment at which there are enough.

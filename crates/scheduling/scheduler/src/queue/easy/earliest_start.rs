@@ -3,7 +3,6 @@
 
 use switchyard_model::{GpuSet, NodeId, NodeShare, Resources, SimTime};
 
-use crate::cluster::ReservedWindow;
 use crate::consumables::{Consumables, LicenseNeed};
 use crate::pass::Pass;
 use crate::pass::free_capacity::FreeCapacity;
@@ -43,8 +42,12 @@ pub(crate) struct EarliestStart<'a> {
     /// The free resources of each node. Zero for nodes that the job may not use.
     free: Vec<FreeNode>,
     pub(crate) licenses: Consumables,
-    /// The advance reservations, with their indexes, whose nodes the job can't use if it starts at `at`.
-    blocking_windows: Vec<(usize, &'a ReservedWindow)>,
+    /// For each node, the next gap between its advance reservations that can hold the job. Empty until one is in the way.
+    gaps: Vec<(SimTime, SimTime)>,
+    /// The first time after `at` at which one of those gaps begins.
+    next_gap: Option<SimTime>,
+    /// The earliest end of those gaps.
+    first_closing: SimTime,
     /// The nodes reserved for other pending jobs.
     promises: &'a [ReservedNodes],
     promised: Vec<bool>,
@@ -92,10 +95,11 @@ impl<'a> EarliestStart<'a> {
     fn until_it_fits(mut self, releases: &Releases<'_>) -> Option<EarliestStart<'a>> {
         let kept = self.promises.iter().map(|promise| promise.to);
         let license_ends = self.license_reservations.iter().map(|reserved_licenses| reserved_licenses.until);
-        let mut returns: Vec<SimTime> = self.room.returns().chain(kept).chain(license_ends).collect();
+        let mut returns: Vec<SimTime> = kept.chain(license_ends).collect();
         returns.sort_unstable_by_key(|&at| std::cmp::Reverse(at));
         let mut ends = releases.iter().peekable();
         loop {
+            self.look_at_gaps();
             while let Some(end) = ends.next_if(|end| end.at <= self.at) {
                 end.placement.0.iter().for_each(|share| self.release(share));
                 self.licenses.give(end.licenses);
@@ -107,7 +111,7 @@ impl<'a> EarliestStart<'a> {
             while returns.last().is_some_and(|&at| at <= self.at) {
                 returns.pop();
             }
-            let next = [ends.peek().map(|end| end.at), returns.last().copied()];
+            let next = [ends.peek().map(|end| end.at), returns.last().copied(), self.next_gap];
             self.at = next.into_iter().flatten().min()?;
         }
     }
@@ -139,7 +143,6 @@ impl<'a> EarliestStart<'a> {
             }
         });
         let free = free.collect();
-        let blocking_windows = room.shutting(at, job).collect();
         let (parts, sum) = (0, Resources::default());
         let (promises, promised) = (&[][..], Vec::new());
         let (license_reservations, by_sum) = (&[][..], None);
@@ -149,7 +152,9 @@ impl<'a> EarliestStart<'a> {
             at,
             free,
             licenses,
-            blocking_windows,
+            gaps: Vec::new(),
+            next_gap: None,
+            first_closing: SimTime::MAX,
             promises,
             promised,
             reservation_counts: Vec::new(),
@@ -159,6 +164,7 @@ impl<'a> EarliestStart<'a> {
             by_sum,
         };
         earliest_start.count();
+        earliest_start.look_at_gaps();
         earliest_start
     }
 
@@ -187,7 +193,7 @@ impl<'a> EarliestStart<'a> {
         self.sum = self.sum.minus(&before).plus(&after);
     }
 
-    /// Updates which reservations overlap the job if it starts at `self.at`.
+    /// Updates which reservations of pending jobs overlap the job if it starts at `self.at`.
     fn look_at_reservations(&mut self) {
         let to = self.at + self.job.spec.limit;
         for (place, promise) in self.promises.iter().enumerate() {
@@ -205,14 +211,28 @@ impl<'a> EarliestStart<'a> {
                 });
             }
         }
-        let blocking_windows = || self.room.shutting(self.at, self.job);
-        if !blocking_windows()
-            .map(|(place, _)| place)
-            .eq(self.blocking_windows.iter().map(|(place, _)| *place))
-        {
-            self.blocking_windows = blocking_windows().collect();
-            self.count();
+    }
+
+    /// Updates which nodes are clear of advance reservations if the job starts at `self.at`.
+    fn look_at_gaps(&mut self) {
+        let (job, at, length) = (self.job, self.at, self.job.time_left());
+        let is_current = match self.gaps.is_empty() {
+            true => self.room.shutting(at, job).next().is_none(),
+            false => self.next_gap.is_none_or(|next| at < next) && at + length <= self.first_closing,
+        };
+        if is_current {
+            return;
         }
+        let is_new = self.gaps.is_empty();
+        self.gaps.resize(self.free.len(), Default::default());
+        for (node, gap) in
+            (0..).map(NodeId).zip(&mut self.gaps).filter(|(_, gap)| is_new || gap.1 < at + length)
+        {
+            *gap = self.room.kept().gap(node, job.reservation(), at, length);
+        }
+        self.next_gap = self.gaps.iter().map(|gap| gap.0).filter(|begin| *begin > at).min();
+        self.first_closing = self.gaps.iter().map(|gap| gap.1).min().unwrap_or(SimTime::MAX);
+        self.count();
     }
 
     fn count(&mut self) {
@@ -269,7 +289,7 @@ impl<'a> EarliestStart<'a> {
     fn usable(&self, node: NodeId) -> Resources {
         let Some(free) = self.free.get(node.index()) else { return Resources::default() };
         let closed = (self.job.is_exclusive() && free.amount != self.room.capacity(node))
-            || self.blocking_windows.iter().any(|(_, kept)| kept.nodes.contains(node))
+            || self.gaps.get(node.index()).is_some_and(|gap| gap.0 > self.at)
             || self.is_promised(node);
         if closed { Resources::default() } else { free.amount }
     }

@@ -101,7 +101,7 @@ impl EasyBackfill {
         self.add_reservations(pass);
         let Some(start_filter) = self.start_filter(pass) else { return };
         pass.ranking.sift(Some(head), start_filter, |entry| {
-            self.consider_job(entry.key, pass.job_of(entry), pass);
+            self.consider_job(entry.key, pass.job_of(entry).filter(|job| !pass.room.is_too_long(job)), pass);
             self.start_filter(pass)
         });
     }

@@ -160,16 +160,18 @@ fn last_hope<'a>(
     let has_variants = pass.cluster.options_seen().variants;
     let could_start = |entry: &Entry| {
         if has_variants && let Some(job) = pass.job_of(entry).filter(|job| job.has_variants()) {
-            return job.alternatives().iter().any(|job| timeline.could_start(job.shortest()));
+            return job.alternatives().iter().any(|job| timeline.could_start(job.shortest(), pass.room));
         }
         if entry.limit > longest || !free.covers(&entry.total) {
             return false;
         }
         let Some(job) = pass.job_of(entry).filter(|job| job.not_before <= pass.now) else { return false };
-        if too_large.iter().rev().take(COMPARED_MAX).any(|other| needs_no_less(job, other)) {
+        if pass.room.is_too_long(job)
+            || too_large.iter().rev().take(COMPARED_MAX).any(|other| needs_no_less(job, other))
+        {
             return false;
         }
-        let could = timeline.could_start(job);
+        let could = timeline.could_start(job, pass.room);
         too_large.extend((!could).then_some(job));
         could
     };
@@ -185,6 +187,8 @@ fn needs_no_less(job: &Pending, other: &Pending) -> bool {
         && each.covers(other_each)
         && discriminant(&job.request.shape) == discriminant(&other.request.shape)
         && job.spec.limit >= other.spec.limit
+        && job.time_left() >= other.time_left()
+        && job.reservation() == other.reservation()
         && job.is_exclusive() == other.is_exclusive()
 }
 

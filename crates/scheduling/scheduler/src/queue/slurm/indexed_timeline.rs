@@ -13,6 +13,7 @@ use super::segments::Segments;
 use super::timeline::{Slot, Timeline, are_enough, stay};
 use crate::cluster::Pending;
 use crate::pass::Pass;
+use crate::pass::free_capacity::FreeCapacity;
 use crate::request::parts_on;
 
 /// After this many queries in a cycle, it pays to index when the busy nodes become free.
@@ -282,11 +283,12 @@ impl Timeline for IndexedTimeline {
         clear.max().map_or(SimDuration::ZERO, |clear| clear.since(self.now))
     }
 
-    fn could_start(&self, job: &Pending) -> bool {
+    fn could_start(&self, job: &Pending, room: &FreeCapacity) -> bool {
         let (end, need) = (self.now + stay(job), job.request.shape.parts().1);
         let is_open = |node: &&NodeId| {
             self.clear.get(node.index()).is_some_and(|clear| end <= *clear)
                 && self.holdings.fits(job, **node, need)
+                && !room.is_kept_from(job, **node)
         };
         let free = self.idle.iter().filter(is_open).filter_map(|node| self.holdings.free(*node));
         are_enough(job, free.map(|free| parts_on(&job.request.shape, &free)))

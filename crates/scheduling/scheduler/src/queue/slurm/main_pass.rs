@@ -72,7 +72,7 @@ pub(super) fn main_pass<'a>(
             if full && is_blocked {
                 continue;
             }
-            if pass.ineligibility_with_reservations(job).is_some() {
+            if pass.is_ineligible_or_kept_out(job) {
                 if let Some(gate) = entry.gate.filter(|_| pass.is_at_limit(job)) {
                     skip.close(gate);
                 }

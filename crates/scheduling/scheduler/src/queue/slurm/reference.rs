@@ -10,6 +10,7 @@ use super::holdings::{Holdings, NeededByAll};
 use super::timeline::{Slot, Timeline, stay};
 use crate::cluster::{Pending, ReservedWindow, ReservedWindows};
 use crate::pass::Pass;
+use crate::pass::free_capacity::FreeCapacity;
 use crate::request::parts_for;
 
 /// The reference `Timeline`, which tests a job at every time when a running job or reservation ends.
@@ -125,7 +126,7 @@ impl Timeline for Plain {
         SimDuration::MAX
     }
 
-    fn could_start(&self, _job: &Pending) -> bool {
+    fn could_start(&self, _job: &Pending, _room: &FreeCapacity) -> bool {
         true
     }
 }

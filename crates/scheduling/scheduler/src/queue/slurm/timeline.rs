@@ -5,6 +5,7 @@ use switchyard_model::{NodeId, Placement, SimDuration, SimTime};
 use super::PlanOn;
 use crate::cluster::Pending;
 use crate::pass::Pass;
+use crate::pass::free_capacity::FreeCapacity;
 
 /// When and where a job could start.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +42,7 @@ pub(super) trait Timeline {
     fn longest(&self) -> SimDuration;
 
     /// Whether enough nodes might be free from now until the job's time limit. It can return false positives.
-    fn could_start(&self, job: &Pending) -> bool;
+    fn could_start(&self, job: &Pending, room: &FreeCapacity) -> bool;
 
     /// Until when the last search's result is valid, as long as no job ends and no reservation begins.
     fn stands_until(&self) -> SimTime {

@@ -30,6 +30,7 @@ use super::sliding_union::SlidingUnion;
 use super::timeline::{Slot, Timeline, are_enough, stay};
 use crate::cluster::{Pending, ReservedWindow, ReservedWindows};
 use crate::pass::Pass;
+use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::Changes;
 use crate::request::parts_on;
 
@@ -151,9 +152,11 @@ impl WillRun {
 
     /// The advance reservations whose nodes the job can't use if it starts at `from`.
     fn shut(&self, job: &Pending, from: SimTime) -> impl Iterator<Item = &ReservedWindow> {
-        let (own, to) = (job.reservation(), from + stay(job));
-        let others = self.kept.iter().enumerate().filter(move |(place, _)| own != Some(*place));
-        others.map(|(_, kept)| kept).filter(move |kept| kept.shuts(from, to))
+        let own = job.reservation();
+        self.kept
+            .during(from, from + stay(job))
+            .filter(move |(place, _)| own != Some(*place))
+            .map(|(_, kept)| kept)
     }
 
     /// The `usable` nodes outside the advance reservations that overlap the job, and when the first of those
@@ -280,10 +283,11 @@ impl Timeline for WillRun {
         clear.max().map_or(SimDuration::ZERO, |clear| clear.since(self.now))
     }
 
-    fn could_start(&self, job: &Pending) -> bool {
+    fn could_start(&self, job: &Pending, room: &FreeCapacity) -> bool {
         let end = self.now + stay(job);
         let clear =
             self.idle.iter().filter(|node| self.clear.get(node.index()).is_some_and(|clear| end <= *clear));
+        let clear = clear.filter(|node| !room.is_kept_from(job, **node));
         are_enough(job, clear.map(|node| self.cons_tres.parts(job, *node)))
     }
 
