@@ -119,6 +119,25 @@ impl ReservedWindows {
         (begin, SimTime::MAX)
     }
 
+    /// The earliest time, from `from` on, at which `count` of the first `nodes` nodes all have such a [gap](Self::gap).
+    pub(crate) fn common_gap(
+        &self,
+        (count, nodes): (u32, usize),
+        own: Option<usize>,
+        mut from: SimTime,
+        length: SimDuration,
+    ) -> SimTime {
+        loop {
+            let nodes = (0..).map(NodeId).take(nodes);
+            let mut begins: Vec<SimTime> = nodes.map(|node| self.gap(node, own, from, length).0).collect();
+            begins.shared_sort();
+            match begins.get(count.saturating_sub(1) as usize) {
+                Some(&later) if later > from => from = later,
+                _ => return from,
+            }
+        }
+    }
+
     /// How many windows start before `time`.
     pub(crate) fn begun_before(&self, time: SimTime) -> usize {
         self.by_start.partition_point(|&(place, _)| self.windows[place].start < time)

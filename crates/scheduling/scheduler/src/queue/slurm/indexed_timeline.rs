@@ -1,6 +1,7 @@
 //! A backfill cycle's timeline, indexed to find a job's earliest start quickly.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use switchyard_model::{CollectTree, NodeId, Placement, SimDuration, SimTime};
 
@@ -11,13 +12,16 @@ use super::completing::Held;
 use super::holdings::{Holdings, NeededByAll};
 use super::segments::Segments;
 use super::timeline::{Slot, Timeline, are_enough, stay};
-use crate::cluster::Pending;
+use crate::cluster::{Pending, ReservedWindows};
 use crate::pass::Pass;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::request::parts_on;
 
 /// After this many queries in a cycle, it pays to index when the busy nodes become free.
 const OFTEN: usize = if cfg!(test) { 2 } else { 16 };
+
+/// If a job overlaps more advance reservations than this, it pays to look for a gap between them before searching the segments.
+const MANY: usize = if cfg!(test) { 0 } else { 32 };
 
 /// The optimized `Timeline`.
 #[derive(Clone, Debug, Default)]
@@ -27,6 +31,11 @@ pub(super) struct IndexedTimeline {
     asked: usize,
     now: SimTime,
     views: Vec<View>,
+    kept: Arc<ReservedWindows>,
+    /// The segments of all advance reservations, from which each cycle starts. `None` until a cycle needs them.
+    kept_segments: Option<Segments>,
+    /// The first gap between advance reservations for each request of a node count, a length and a reservation of its own.
+    gaps: BTreeMap<(u32, SimDuration, Option<usize>), SimTime>,
     availability: Vec<NodeAvailability>,
     /// When each node's first reservation in this cycle begins.
     clear: Vec<SimTime>,
@@ -83,6 +92,21 @@ impl IndexedTimeline {
         self.availability.len() - 1
     }
 
+    /// A lower bound on the start of a job that needs at least `count` nodes, from advance reservations alone.
+    fn first_gap(&mut self, job: &Pending, count: u32) -> SimTime {
+        let (kept, now, own, length) = (&self.kept, self.now, job.reservation(), stay(job));
+        if kept.begun_before(now + length) <= kept.begun_before(now) + MANY {
+            return now;
+        }
+        let find = || kept.common_gap((count, self.holdings.nodes()), own, now, length);
+        let gap = self.gaps.entry((count, length, own)).or_default();
+        if *gap <= now {
+            *gap = find();
+        }
+        debug_assert_eq!(*gap, find());
+        *gap
+    }
+
     fn search(
         &mut self,
         job: &Pending,
@@ -91,10 +115,11 @@ impl IndexedTimeline {
         on: PlanOn,
     ) -> Option<Slot> {
         let parts = job.request.parts().max(1);
+        let least = self.availability.get(place)?.nodes_for(parts);
+        let from = from.max(self.first_gap(job, least));
         let availability = self.availability.get_mut(place)?;
         let own = self.views.iter().find(|view| view.right == job.reservation());
         let segments = &own.or(self.views.first())?.segments;
-        let least = availability.nodes_for(parts);
         let mut at =
             availability.not_before(job).unwrap_or(from).max(from).max(availability.room_for(parts)?);
         let mut segment = segments.at(at);
@@ -137,6 +162,16 @@ impl IndexedTimeline {
             }
         }
     }
+}
+
+/// The segments of all advance reservations except the one at index `right`.
+fn segments_of(kept: &ReservedWindows, right: Option<usize>, nodes: usize) -> Segments {
+    let mut segments = Segments::default();
+    segments.clear(nodes);
+    for (_, kept) in kept.iter().enumerate().filter(|(place, _)| right != Some(*place)) {
+        segments.keep(kept.nodes.iter(), kept.start, kept.end);
+    }
+    segments
 }
 
 /// The interval in which a job would run, and the timeline segment in which it begins.
@@ -203,17 +238,21 @@ impl Timeline for IndexedTimeline {
         let nodes = self.holdings.nodes();
         self.views.truncate(1);
         self.views.resize_with(1, View::default);
-        if !pass.cluster.kept().is_empty() {
+        let kept = pass.cluster.kept();
+        if kept.is_empty() {
+            self.views[0].segments.clear(nodes);
+        } else {
+            self.kept = Arc::clone(kept);
+            let of_all = self.kept_segments.get_or_insert_with(|| segments_of(kept, None, nodes));
+            debug_assert_eq!(*of_all, segments_of(kept, None, nodes));
+            self.views[0].segments.clone_from(of_all);
             let rights: BTreeSet<usize> =
                 pass.cluster.pending().filter_map(Pending::reservation).collect_tree();
-            self.views.extend(rights.into_iter().map(|right| View { right: Some(right), ..View::default() }));
-        }
-        for view in &mut self.views {
-            view.segments.clear(nodes);
-            for (place, kept) in pass.cluster.kept().iter().enumerate() {
-                if view.right != Some(place) {
-                    view.segments.keep(kept.nodes.iter(), kept.start, kept.end);
-                }
+            let view = |right| View { right, segments: segments_of(kept, right, nodes) };
+            self.views.extend(rights.into_iter().map(Some).map(view));
+            // Most entries belong to jobs that have left the queue.
+            if self.gaps.len() > 2 * pass.ranking.len() {
+                self.gaps.clear();
             }
         }
         self.availability.clear();

@@ -5,7 +5,7 @@ use switchyard_model::{NodeId, SimTime};
 use super::bits;
 
 /// Segments that cover all time. The reserved nodes only change at a segment boundary.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Segments {
     /// The number of `u64` words in one bit set of nodes.
     words: usize,
