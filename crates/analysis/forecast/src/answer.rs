@@ -293,7 +293,7 @@ impl<'a> Findings<'a> {
         let all_runs = what_ifs.iter().flat_map(|(_, runs)| *runs).chain(self.runs);
         let approximate_after = self.approximate_after(all_runs.clone());
         let reached = all_runs
-            .filter_map(|run| run.stopped)
+            .filter_map(|run| run.stopped.filter(|_| !run.gave_up))
             .min()
             .filter(|at| *at < self.live.initial.at + HORIZON && !sentences::has_no_times(self));
         let headline = with_warnings(self, sentences::headline(self));

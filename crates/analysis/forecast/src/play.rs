@@ -6,7 +6,7 @@ use switchyard_model::{JobId, SimTime};
 use switchyard_scheduler::Reason;
 
 use super::blockers::Stay;
-use super::budget::{Budget, HORIZON, Verdict};
+use super::budget::{Budget, FULL_RUNS, HORIZON, Verdict};
 use super::change::Case;
 use super::{ForecastError, LiveCluster, Start, kubernetes};
 
@@ -21,6 +21,8 @@ pub(super) struct Played {
     pub(super) undecided: BTreeSet<JobId>,
     /// The time when the run was cut short, if jobs that might still start were left.
     pub(super) stopped: Option<SimTime>,
+    /// Whether the run was cut short because it is an extra one.
+    pub(super) gave_up: bool,
     /// The time from which the run skipped scheduling passes to stay within its work budget.
     pub(super) approximate_after: Option<SimTime>,
     /// The work of the whole run, and up to each job's start.
@@ -52,8 +54,11 @@ impl Played {
     }
 }
 
+/// A job's start in each run that counts for it. If an extra run gave up before the job started, none of them counts, since
+/// the others would be the ones with early starts.
 pub(super) fn starts(runs: &[Played], job: JobId) -> Vec<Start> {
-    runs.iter().map(|run| run.start(job)).collect()
+    let is_missed = runs.iter().any(|run| run.gave_up && matches!(run.start(job), Start::After(_)));
+    runs.iter().take(if is_missed { FULL_RUNS } else { runs.len() }).map(|run| run.start(job)).collect()
 }
 
 /// The jobs that can't start no matter which others end, and the jobs that depend on them.
@@ -95,7 +100,7 @@ pub(super) fn play(
     live: &LiveCluster,
     (case, never): (&Case, &BTreeSet<JobId>),
     (seed, run): (u64, usize),
-    mut budget: Budget,
+    budget: Budget,
     target: Option<JobId>,
 ) -> Result<Played, ForecastError> {
     if let Some(pods) = &live.pods
@@ -106,13 +111,13 @@ pub(super) fn play(
         return Ok(Played { never: never.clone(), ..played });
     }
     let mut replay = live.resume(&case.jobs(live, seed, run), &case.policy, &case.initial)?;
+    let mut budget = budget.for_run(run);
     let is_awaited = |job: &JobId| !never.contains(job) && target.is_none_or(|target| target == *job);
     let mut awaited: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_awaited).collect();
     let mut played = Played { never: never.clone(), undecided: case.undecided.clone(), ..Played::default() };
     let running = replay.spans().len();
     let mut seen = running;
-    replay.set_throttle(budget.throttle());
-    while !awaited.is_empty() && replay.advance(SimTime::MAX).map_err(ForecastError::of)? {
+    while !awaited.is_empty() && budget.advance(&mut replay, &case.policy.discipline)? {
         if replay.now() > live.initial.at + HORIZON {
             played.stopped = Some(live.initial.at + HORIZON);
             break;
@@ -127,12 +132,11 @@ pub(super) fn play(
             _ if awaited.is_empty() => {}
             Verdict::Continue => {}
             Verdict::Approximate => _ = played.approximate_after.get_or_insert(replay.now()),
-            Verdict::Stop => {
-                played.stopped = Some(replay.now());
+            verdict @ (Verdict::Stop | Verdict::GiveUp) => {
+                (played.stopped, played.gave_up) = (Some(replay.now()), verdict == Verdict::GiveUp);
                 break;
             }
         }
-        replay.set_throttle(budget.throttle());
     }
     if target.is_none() {
         played.stays.extend(replay.spans().iter().map(|span| Stay {

@@ -14,7 +14,7 @@ use switchyard_model::{Destination, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
-use super::budget::Budget;
+use super::budget::{Budget, FULL_RUNS};
 use super::effect::{Effect, paired};
 use super::forecaster::Queued;
 use super::play::Played;
@@ -125,7 +125,7 @@ pub(super) fn within(
         all.extract_if(.., |one| is_approximate && one.tunes_backfill).collect();
     let Some(job) = findings.focus.map(|one| one.spec.id) else { return (skipped, budget) };
     let spent: u64 = findings.runs.iter().map(|run| run.cost_of(job)).sum();
-    let spent = spent / findings.runs.len().max(1) as u64;
+    let spent = spent / findings.runs.len().clamp(1, FULL_RUNS) as u64;
     let affordable = budget.remedies(spent);
     if affordable < all.len() {
         // A job with top priority usually starts early, which makes its runs cheap.
@@ -235,7 +235,8 @@ pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])])
         lines.insert(lines.partition_point(|other| other.secs <= secs), line);
     }
     if !useless.is_empty() {
-        let is_cut = tried.iter().flat_map(|(_, runs)| *runs).any(|run| run.stopped.is_some());
+        let is_cut =
+            tried.iter().flat_map(|(_, runs)| *runs).any(|run| run.stopped.is_some() && !run.gave_up);
         let words = if is_cut {
             "These changes did not help within the forecast period:"
         } else {

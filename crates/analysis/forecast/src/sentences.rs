@@ -8,6 +8,7 @@ use super::answer::Findings;
 use super::forecaster::Queued;
 use super::kubernetes::QueuedCluster;
 use super::paragraph::Paragraph;
+use super::play::starts;
 use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
 use super::slurm::diagnosis;
@@ -366,7 +367,8 @@ fn source_of_spread(findings: &Findings<'_>) -> String {
     if let Some(guessed) = QueuedCluster::spread(findings) {
         return guessed;
     }
-    let source = match findings.runs.len() {
+    let runs = findings.focus.map_or(findings.runs.len(), |one| starts(findings.runs, one.spec.id).len());
+    let source = match runs {
         _ if findings.queue.is_empty() => return String::new(),
         0 | 1 => "Every job is assumed to run until its time limit".to_owned(),
         runs if findings.live.evidence.is_kubernetes && !findings.live.limit_use.has_history() => {
@@ -375,7 +377,9 @@ fn source_of_spread(findings: &Findings<'_>) -> String {
             )
         }
         runs => {
-            format!("The simulated times come from {runs} runs based on {}", findings.live.limit_use.source())
+            let varies = findings.focus.is_none() && findings.runs.iter().any(|run| run.gave_up);
+            let (up_to, source) = (if varies { "up to " } else { "" }, findings.live.limit_use.source());
+            format!("The simulated times come from {up_to}{runs} runs based on {source}")
         }
     };
     format!("{source}. They are not guarantees, because jobs that are submitted later could start first.")
