@@ -20,8 +20,11 @@ pub(super) fn page(args: &ExplainArgs) -> Result<String, Failure> {
         );
     }
     let live = Arc::new(snapshot::read_files(&args.input.trace, files, &args.input.slurm, None, &session)?);
-    let found = snapshot::find_job(&live, &args.job).map_err(Failure::Question)?.first().copied();
-    let question = Question { find: args.job.clone(), rows: usize::MAX, ..Question::default() };
+    let asked = snapshot::find_job(&live, &args.job).map_err(Failure::Question)?;
+    let found = asked.first().copied();
+    // Under a queue manager, the headline also warns of eviction loops that begin after the job has started.
+    let only = found.filter(|_| asked.len() == 1 && live.queue_manager().is_none());
+    let question = Question { find: args.job.clone(), only, rows: usize::MAX, ..Question::default() };
     let answer = Forecaster::new(Arc::clone(&live))?.answer(&question)?;
     // For a job array, this is the task that starts first.
     let row = answer.rows.iter().find(|row| Some(row.job) == answer.job);
