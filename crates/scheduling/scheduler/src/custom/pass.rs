@@ -131,7 +131,9 @@ impl CustomPass {
         }
         let mut queue = Vec::new();
         if pass.explains || self.ready.is_none() {
-            let all = pass.queue().filter_map(|entry| Some((entry.key, pass.job_of(entry)?)));
+            let skip = pass.skip();
+            let all =
+                pass.ranking.entries_except(&skip).filter_map(|entry| Some((entry.key, pass.job_of(entry)?)));
             queue = self.in_order(pass, all.collect());
         }
         let eligible = match &mut self.ready {

@@ -45,7 +45,8 @@ impl BookedBackfill {
         // The first pending job for each set of nodes.
         let mut heads: Vec<&Pending> = Vec::new();
         let mut pending = Vec::new();
-        for entry in pass.queue() {
+        let skip = pass.skip();
+        for entry in pass.ranking.entries_except(&skip) {
             let Some(job) = pass.job_of(entry) else { continue };
             if self.0.remove(&job.spec.id).is_some() {
                 pass.room.cancel_reservations(Some(job.spec.id));

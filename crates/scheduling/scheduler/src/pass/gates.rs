@@ -13,6 +13,7 @@ use crate::cluster::Met;
 use crate::limits::{Cap, Used};
 use crate::pass::Pass;
 use crate::pass::batch::Skip;
+use crate::pass::ranking::Entry;
 use crate::{Cluster, Pending};
 
 /// Identifies jobs that are blocked together.
@@ -62,6 +63,18 @@ impl Gates {
 }
 
 impl Pass<'_> {
+    /// What a walk through the queue skips from the start. A job with an unmet dependency only needs a reason.
+    pub(crate) fn skip(&self) -> Skip {
+        if self.explains { Skip::default() } else { Skip::dependents() }
+    }
+
+    /// Skips the later jobs with this job's gate, if it is at a limit.
+    pub(crate) fn close_gate_at_limit(&self, entry: &Entry, job: &Pending, skip: &Skip) {
+        if let Some(gate) = entry.gate.filter(|_| self.is_at_limit(job)) {
+            skip.close(gate);
+        }
+    }
+
     /// Whether running jobs leave too little of a limit for this job, and so for all jobs with its gate.
     pub(crate) fn is_at_limit(&self, job: &Pending) -> bool {
         let asked = least_usage(job);
@@ -90,17 +103,12 @@ pub(super) fn least_usage(job: &Pending) -> Used<'static> {
 #[derive(Clone, Debug, Default)]
 pub(super) struct GateCounts {
     without_gate: usize,
-    /// The jobs with an unmet dependency.
-    pub(super) blocked: usize,
     by_gate: Vec<(Gate, usize)>,
 }
 
 impl GateCounts {
     pub(super) fn count_mut(&mut self, gate: Option<Gate>) -> &mut usize {
         let Some(gate) = gate else { return &mut self.without_gate };
-        if gate == Gate::DEPENDENCY {
-            return &mut self.blocked;
-        }
         self.by_gate.retain(|(_, count)| *count > 0);
         let index = self.by_gate.iter().position(|(other, _)| *other == gate).unwrap_or_else(|| {
             self.by_gate.push((gate, 0));
@@ -110,8 +118,6 @@ impl GateCounts {
     }
 
     pub(super) fn are_all_closed(&self, skip: &Skip) -> bool {
-        self.without_gate == 0
-            && (self.blocked == 0 || skip.is_closed(Gate::DEPENDENCY))
-            && self.by_gate.iter().all(|&(gate, count)| count == 0 || skip.is_closed(gate))
+        self.without_gate == 0 && self.by_gate.iter().all(|&(gate, count)| count == 0 || skip.is_closed(gate))
     }
 }

@@ -131,11 +131,6 @@ impl<'a> Pass<'a> {
         self.cluster.pending_by(entry.handle)
     }
 
-    /// The jobs that a walk through the queue has to look at. A job that is blocked by a dependency only needs a reason.
-    pub(crate) fn queue(&self) -> impl Iterator<Item = &'a Entry> + use<'a> {
-        self.ranking.walk(self.explains)
-    }
-
     /// Finds a placement on which `job` can start now, or the reason that there is none. `cap` limits its use of each node.
     pub(crate) fn attempt(&self, job: &Pending, cap: Option<&[Resources]>) -> Result<Placement, PassOutcome> {
         let place = || {

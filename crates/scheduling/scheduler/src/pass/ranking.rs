@@ -179,9 +179,7 @@ pub(crate) struct StartFilter {
 
 impl StartFilter {
     fn lets(&self, entry: &Entry) -> bool {
-        self.free.covers(&entry.total)
-            && (entry.limit <= self.left || self.spare.covers(&entry.total))
-            && !entry.is_blocked()
+        self.free.covers(&entry.total) && (entry.limit <= self.left || self.spare.covers(&entry.total))
     }
 
     /// The largest size classes that fit the free and the spare capacity, for CPUs and for GPUs.
@@ -237,8 +235,8 @@ impl Block {
             .any(|(shortest, &(free, spare))| shortest[free] <= left.min(LONGEST) || shortest[spare] < NO_JOB)
     }
 
-    fn is_blocked(&self) -> bool {
-        self.gates.blocked == self.entries.len()
+    fn is_skipped(&self, skip: &Skip) -> bool {
+        self.gates.are_all_closed(skip) || skip.covers_batch(self.batch)
     }
 
     fn last(&self) -> Option<Key> {
@@ -324,16 +322,10 @@ impl Ranking {
         self.blocked.get(job.handle.index()) == Some(&true)
     }
 
-    /// The jobs in order, with or without those that have an unmet dependency.
-    pub(super) fn walk(&self, with_blocked: bool) -> impl Iterator<Item = &Entry> {
-        let blocks = self.blocks.iter().filter(move |block| with_blocked || !block.is_blocked());
-        blocks.flat_map(|block| &block.entries).filter(move |entry| with_blocked || !entry.is_blocked())
-    }
-
     /// All jobs in queue order, except those that `skip` covers. `skip` may change during the iteration.
     pub(crate) fn entries_except<'a>(&'a self, skip: &'a Skip) -> impl Iterator<Item = &'a Entry> {
         let entries = |block: &'a Block| block.entries.iter().take_while(|_| !skip.covers_batch(block.batch));
-        let open = self.blocks.iter().filter(|block| !block.gates.are_all_closed(skip));
+        let open = self.blocks.iter().filter(|block| !block.is_skipped(skip));
         open.flat_map(entries).filter(|entry| !skip.covers(entry))
     }
 
@@ -360,22 +352,23 @@ impl Ranking {
         self.entries().map(|entry| entry.key)
     }
 
-    /// Calls `look` for each job behind `after` (or from the front) that passes the filter. `look` returns
-    /// the filter for the remaining jobs, or `None` to stop.
+    /// Calls `look` for each job behind `after` (or from the front) that passes the filter, unless `skip` covers it.
+    /// `look` returns the filter for the remaining jobs, or `None` to stop.
     pub(crate) fn sift(
         &self,
         after: Option<Key>,
+        skip: &Skip,
         mut start_filter: StartFilter,
         mut look: impl FnMut(&Entry) -> Option<StartFilter>,
     ) {
         let first = self.blocks.partition_point(|block| block.last() <= after);
         let mut classes = start_filter.classes();
         for block in self.blocks.iter().skip(first) {
-            if block.is_blocked() || !block.may_pass(start_filter.left, &classes) {
+            if !block.may_pass(start_filter.left, &classes) || block.is_skipped(skip) {
                 continue;
             }
             for entry in &block.entries {
-                if Some(entry.key) > after && start_filter.lets(entry) {
+                if Some(entry.key) > after && start_filter.lets(entry) && !skip.covers(entry) {
                     match look(entry) {
                         Some(next) if next == start_filter => {}
                         Some(next) => (start_filter, classes) = (next, next.classes()),
@@ -446,7 +439,7 @@ mod tests {
             prop_assert_eq!(&keys, &kept.keys().copied().collect::<Vec<_>>());
             let start_filter = StartFilter { free, left: SimDuration::from_secs(left), spare, fleet: FLEET };
             let mut seen = Vec::new();
-            ranking.sift(after.map(|rank| entry(rank, Resources::default(), 0).key), start_filter, |entry| {
+            ranking.sift(after.map(|rank| entry(rank, Resources::default(), 0).key), &Skip::default(), start_filter, |entry| {
                 seen.push(entry.key.job.0);
                 Some(start_filter)
             });

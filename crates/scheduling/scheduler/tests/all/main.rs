@@ -3,6 +3,7 @@
 
 mod advance_reservations;
 mod advice;
+mod chains;
 mod conditions;
 mod easy_variants;
 mod eviction_loops;

@@ -79,13 +79,9 @@ pub(crate) struct EasyBackfill {
 }
 
 impl EasyBackfill {
-    /// Starts the job if that delays no head. Otherwise, it stays pending, and becomes a head if no earlier pending
+    /// Starts an eligible job if that delays no head. Otherwise, it stays pending, and becomes a head if no earlier pending
     /// job competes for its nodes.
-    fn consider_job<'p>(&mut self, key: Key, job: Option<&'p Pending>, pass: &mut Pass<'p>) {
-        let Some(job) = job.filter(|_| !pass.has_started(key.job)) else { return };
-        if let Some(outcome) = pass.ineligibility(job) {
-            return pass.note(job, outcome);
-        }
+    fn consider_job<'p>(&mut self, key: Key, job: &'p Pending, pass: &mut Pass<'p>) {
         let before = self.heads.iter().map(|head| &head.waiter).chain(&self.others);
         let first_competitor =
             before.filter(|waiter| waiter.competes_with(job)).map(|waiter| waiter.key).min();

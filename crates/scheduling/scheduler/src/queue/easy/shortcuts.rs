@@ -1,7 +1,7 @@
 //! Walks the queue for EASY backfill, and skips the work whose result is already known.
 //!
 //! - While jobs only arrive, the heads and their reservations stay valid, so a pass considers just the new jobs.
-//! - A job that is blocked by a dependency isn't looked at until that changes.
+//! - Jobs that a dependency, a limit or an array's throttle blocks are skipped in groups.
 //! - Behind the head, an index of the queue finds the jobs that are small or short enough.
 //! - A request that would delay a head isn't placed again in the same pass.
 
@@ -11,8 +11,9 @@ use super::constraint::BackfillConstraint;
 use super::{EasyBackfill, Head};
 use crate::forecast::forecast;
 use crate::pass::Pass;
+use crate::pass::batch::Skip;
 use crate::pass::explain::PassOutcome;
-use crate::pass::ranking::{Key, StartFilter};
+use crate::pass::ranking::{Entry, Key, StartFilter};
 use crate::{Discipline, Pending, PlacementRule};
 
 /// The most rejected backfill requests that a pass remembers. Searching a longer list would cost as much as it saves.
@@ -73,25 +74,30 @@ impl EasyBackfill {
 
     fn consider_arrivals(&mut self, pass: &mut Pass<'_>) {
         for &key in &pass.changes.arrived {
-            self.consider_job(key, pass.job(key), pass);
+            if let Some(job) = pass.job(key)
+                && pass.ineligibility(job).is_none()
+            {
+                self.consider_job(key, job, pass);
+            }
         }
         self.add_reservations(pass);
     }
 
     fn consider_all(&mut self, pass: &mut Pass<'_>) {
+        let skip = &pass.skip();
+        let mut queue = pass.ranking.entries_except(skip);
         if pass.explains || !pass.cluster.is_uniform() {
-            for entry in pass.queue() {
+            for entry in queue {
                 if !pass.explains && !self.heads.is_empty() && is_full(&pass.room.free()) {
                     break;
                 }
-                self.consider_job(entry.key, pass.job_of(entry), pass);
+                self.consider_entry(entry, skip, pass);
             }
             return self.add_reservations(pass);
         }
-        let mut queue = pass.queue();
         let head = loop {
             let Some(entry) = queue.next() else { return self.add_reservations(pass) };
-            self.consider_job(entry.key, pass.job_of(entry), pass);
+            self.consider_entry(entry, skip, pass);
             // A job that is blocked by an endless advance reservation has no shadow time, so any later job may start before it.
             let is_strict = pass.policy.discipline == Discipline::Strict;
             if self.heads.first().is_some_and(|head| is_strict || head.constraint.is_some()) {
@@ -100,10 +106,24 @@ impl EasyBackfill {
         };
         self.add_reservations(pass);
         let Some(start_filter) = self.start_filter(pass) else { return };
-        pass.ranking.sift(Some(head), start_filter, |entry| {
-            self.consider_job(entry.key, pass.job_of(entry).filter(|job| !pass.room.is_too_long(job)), pass);
+        pass.ranking.sift(Some(head), skip, start_filter, |entry| {
+            if pass.job_of(entry).is_some_and(|job| !pass.room.is_too_long(job)) {
+                self.consider_entry(entry, skip, pass);
+            }
             self.start_filter(pass)
         });
+    }
+
+    fn consider_entry(&mut self, entry: &Entry, skip: &Skip, pass: &mut Pass<'_>) {
+        let Some(job) = pass.job_of(entry).filter(|_| !pass.has_started(entry.key.job)) else { return };
+        match pass.ineligibility(job) {
+            None => self.consider_job(entry.key, job, pass),
+            Some(_) if !pass.explains => {
+                skip.set(entry.batch);
+                pass.close_gate_at_limit(entry, job, skip);
+            }
+            Some(outcome) => pass.note(job, outcome),
+        }
     }
 
     /// A filter for the jobs behind the head that could still start, if all jobs may use the same nodes.

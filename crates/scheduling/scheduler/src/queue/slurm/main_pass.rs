@@ -73,9 +73,7 @@ pub(super) fn main_pass<'a>(
                 continue;
             }
             if pass.is_ineligible_or_kept_out(job) {
-                if let Some(gate) = entry.gate.filter(|_| pass.is_at_limit(job)) {
-                    skip.close(gate);
-                }
+                pass.close_gate_at_limit(&entry, job, skip);
                 continue;
             }
             if !progress.look(partition, params) {
