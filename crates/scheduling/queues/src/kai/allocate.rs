@@ -1,6 +1,6 @@
 //! The allocate action, which is the only one that starts pods.
 
-use super::job_order::Line;
+use super::job_order::{Line, Role};
 use super::placement::{Purpose, Refusal};
 use super::request::Request;
 use super::roster::{Ticket, Waiting, active_pods, minimum};
@@ -10,25 +10,10 @@ use crate::{Action, Binding, PodKey};
 impl Session<'_> {
     pub(super) fn allocate(&mut self) {
         // Room only shrinks during this action, so a job that can't fit now can be left to take up its place in line.
-        let mut hopeful = Vec::new();
-        for queue in 0..self.roster.waiting.len() {
-            for place in 0..self.roster.waiting[queue].len() {
-                let waiting = self.roster.waiting[queue][place];
-                if waiting.is_ready && self.is_worth_trying(&waiting) {
-                    hopeful.push(waiting.ticket);
-                }
-            }
-        }
-        if hopeful.is_empty() {
-            return;
-        }
-        let mut line = Line::among_pending(self, &hopeful, &|waiting| waiting.is_ready, false);
+        let role: Role<'_> = &|session, waiting| waiting.is_ready.then(|| session.is_worth_trying(waiting));
+        let Some(mut line) = Line::of_backlog(self, role, true) else { return };
         let mut has_failed = false;
-        while let Some(ticket) = line.pop(self) {
-            let Some(&waiting) = self.roster.find_waiting(&ticket) else { continue };
-            if !self.is_worth_trying(&waiting) {
-                continue;
-            }
+        while let Some(waiting @ Waiting { ticket, .. }) = line.pop_backlog(self, role) {
             if let Err(refusal) = self.allocate_next_pods(&ticket) {
                 has_failed = true;
                 self.conclude(ticket.job(), &|session| session.refusal_step(&waiting, &refusal));
@@ -36,7 +21,9 @@ impl Session<'_> {
             }
             // Pods are placed greedily, so a gang that failed could succeed once other nodes are taken.
             self.outlook.is_unsettled |= has_failed;
-            if let Some(again) = self.roster.find_waiting(&ticket) {
+            if self.entry(ticket.job()).pending_pods > 0
+                && let Some((again, _)) = self.roster.waiting.find(&ticket)
+            {
                 line.push(&self.transaction.tree, again.ticket);
                 self.outlook.is_unsettled = true;
             }
@@ -44,7 +31,7 @@ impl Session<'_> {
     }
 
     /// A quick check that never rejects a job that fits. An explanation needs the real attempt.
-    fn is_worth_trying(&mut self, waiting: &Waiting) -> bool {
+    fn is_worth_trying(&self, waiting: &Waiting) -> bool {
         let gpus = waiting.smallest.size.gpu();
         self.log.explains_pending
             || (gpus == 0 || self.free.slots(gpus) >= waiting.smallest.count)

@@ -75,7 +75,7 @@ impl Session<'_> {
         tickets.push(asker);
 
         let tree = &*self.transaction.tree;
-        let mut line = Line::among_pending(self, &tickets, &|_| true, true);
+        let mut line = Line::among_pending(self, &tickets);
         for ticket in &tickets[..gangs.len()] {
             line.assume(tree, ticket.queue, Amount::default() - ticket.cost);
         }

@@ -33,31 +33,45 @@ impl Yardstick {
     }
 }
 
+/// A job's signature and, unless the action is consolidation, its queue.
+type Similarity = ((usize, usize), QueueId);
+type Yardsticks = BTreeMap<Similarity, Yardstick>;
+
+fn similarity(action: Eviction, job: &Waiting) -> Similarity {
+    (job.signature, if action == Eviction::Consolidation { 0 } else { job.ticket.queue })
+}
+
+fn may_ask(action: Eviction, job: &Waiting) -> bool {
+    job.is_ready && (action != Eviction::Consolidation || job.is_preemptible)
+}
+
 impl Session<'_> {
     /// Takes every pending job once, and looks for victims for its next pods.
     pub(super) fn evict_for_pending_jobs(&mut self, action: Eviction) {
         if !self.log.explains_pending && self.log.budget.is_past(self.log.budget.deadline(0)) {
             return;
         }
-        let askers = self.askers(action);
+        self.note_delays(action);
         // If every job fails at once, nothing changes, and only an explanation depends on their order.
-        let might_succeed = |asker: &Waiting| {
-            (action != Eviction::Reclaim || self.may_reclaim(asker))
-                && self.early_failure(action, asker).is_none()
+        let might_succeed = |asker: Waiting| {
+            (action != Eviction::Reclaim || self.may_reclaim(&asker))
+                && self.early_failure(action, &asker).is_none()
         };
-        if !self.log.explains_failures && !self.roster.waiting.iter().flatten().any(might_succeed) {
+        if !self.log.explains_failures && !self.roster.waiting.firsts().any(might_succeed) {
             return;
         }
-        let mut line = Line::of_pending(&self.transaction.tree, &askers);
-        let mut yardsticks: BTreeMap<((usize, usize), QueueId), Yardstick> = BTreeMap::new();
-        while let Some(ticket) = line.pop(self) {
-            let Some(&asker) = self.roster.find_waiting(&ticket) else { continue };
-            let job = ticket.job();
+        let mut yardsticks = Yardsticks::new();
+        let line = Line::of_backlog(self, &|session, asker| session.role(action, asker, &yardsticks), false);
+        let Some(mut line) = line else { return };
+        while let Some(asker) =
+            line.pop_backlog(self, &|session, asker| session.role(action, asker, &yardsticks))
+        {
+            let job = asker.ticket.job();
             if action == Eviction::Reclaim && !self.may_reclaim(&asker) {
                 self.note_failure(job, &|session| session.failure_step(action, &asker, Failure::OverShare));
                 continue;
             }
-            let similar = (asker.signature, if action == Eviction::Consolidation { 0 } else { ticket.queue });
+            let similar = similarity(action, &asker);
             let yardstick = yardsticks.get(&similar).copied();
             let result = match yardstick.filter(|yardstick| yardstick.rules_out(&asker)) {
                 Some(yardstick) => Err(Failure::Skipped(yardstick.job)),
@@ -66,7 +80,7 @@ impl Session<'_> {
             match result {
                 Ok(solution) => {
                     self.commit_solution(action, &asker, &solution);
-                    line.refresh(self);
+                    line.refresh(self, &|session, asker| session.role(action, asker, &yardsticks));
                 }
                 Err(failure) => {
                     self.note_failure(job, &|session| session.failure_step(action, &asker, failure));
@@ -127,23 +141,27 @@ impl Session<'_> {
         started.is_some_and(|started| !runtime.is_zero() && self.is_before(started + runtime))
     }
 
-    fn askers(&mut self, action: Eviction) -> Vec<Ticket> {
-        let (mut askers, mut delayed) = (Vec::new(), Vec::new());
-        for waiting in self.roster.waiting.iter().flatten().filter(|waiting| waiting.is_ready) {
-            if action == Eviction::Consolidation && !waiting.is_preemptible {
-                continue;
-            } else if waiting.may_evict_at > self.now {
-                delayed.push(*waiting);
-            } else {
-                askers.push(waiting.ticket);
-            }
+    /// A job's [role](super::job_order::Role) in an action. Only an eviction can give a job another chance.
+    fn role(&self, action: Eviction, job: &Waiting, yardsticks: &Yardsticks) -> Option<bool> {
+        (may_ask(action, job) && job.may_evict_at() <= self.now).then(|| {
+            self.log.explains_failures
+                || (action != Eviction::Reclaim || self.may_reclaim(job))
+                    && !yardsticks.get(&similarity(action, job)).is_some_and(|known| known.rules_out(job))
+        })
+    }
+
+    /// Sets the timer for the jobs that may not ask yet. They are the youngest of their groups.
+    fn note_delays(&mut self, action: Eviction) {
+        let mut delayed = Vec::new();
+        for group in self.roster.waiting.groups.iter().filter(|group| may_ask(action, &group.sample)) {
+            let jobs = group.ranks.iter().rev().map(|&rank| group.member(rank));
+            delayed.extend(jobs.take_while(|job| job.may_evict_at() > self.now));
         }
         for waiting in delayed {
-            self.is_before(waiting.may_evict_at);
+            self.is_before(waiting.may_evict_at());
             let step = |session: &Self| session.failure_step(action, &waiting, Failure::Delayed);
             self.note_failure(waiting.ticket.job(), &step);
         }
-        askers
     }
 
     /// Keeps a successful trial, and evicts the victims that it didn't spare.

@@ -146,7 +146,7 @@ impl Session<'_> {
         let Ticket { queue, cost, .. } = asker.ticket;
         let detail = match (failure, action) {
             (Failure::Delayed, _) => {
-                format!("Its preemption delay ends in {}.", asker.may_evict_at.since(self.now))
+                format!("Its preemption delay ends in {}.", asker.may_evict_at().since(self.now))
             }
             (Failure::OverShare, _) => {
                 let (total, share) = (self.used(queue) + cost, self.shares[queue].fair);

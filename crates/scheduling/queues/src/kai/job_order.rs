@@ -2,10 +2,10 @@
 
 use std::cmp::{Ordering, Reverse};
 
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SharedSort};
 
 use super::amount::{Amount, Resource, UNLIMITED};
-use super::roster::{Ticket, Waiting};
+use super::roster::{Rank, Ticket, Waiting};
 use super::session::Session;
 use crate::tree::{QueueId, QueueTree};
 
@@ -24,11 +24,16 @@ struct Standing {
     ratio_before: u64,
 }
 
+/// Whether an action wants to try a pending job, or only lets it take up its place. `None` if the job isn't in line.
+pub(super) type Role<'a> = &'a dyn Fn(&Session<'_>, &Waiting) -> Option<bool>;
+
 /// One queue's jobs and child queues in a `Line`.
 #[derive(Default)]
 struct Branch {
     /// A leaf's jobs with the next one last, and whether each is wanted or only takes up its place.
     tickets: Vec<(Ticket, bool)>,
+    /// The groups of the backlog whose jobs are passed over until this leaf's next turn.
+    parked: Vec<usize>,
     /// The children that have jobs in line.
     children: Vec<QueueId>,
     last_served: Option<QueueId>,
@@ -46,26 +51,22 @@ impl Branch {
 
     /// Adds the other jobs that can hold up the wanted ones, in a leaf that competes on its own. A job that is no larger
     /// than the one before it would follow that one at once, and jobs after the last wanted one hold up nothing.
-    fn add_obstacles(&mut self, others: &[Waiting], is_in_line: &dyn Fn(&Waiting) -> bool) {
+    fn add_obstacles(&mut self, others: &[(Ticket, usize)]) {
         let room = Vec::with_capacity(2 * self.tickets.len() + 4);
         let wanted = std::mem::replace(&mut self.tickets, room);
-        let mut others = others.iter().peekable();
+        let mut others = others.iter().map(|(ticket, _)| ticket).peekable();
         for &(next, _) in wanted.iter().rev() {
             let mut previous: Option<Amount> = None;
-            while let Some(other) = others.next_if(|other| other.ticket.rank < next.rank) {
+            while let Some(other) = others.next_if(|other| other.rank < next.rank) {
                 // A wanted job's ticket never has a later rank than its own entry, so it has been added by now.
-                let is_wanted =
-                    || self.tickets.iter().rev().any(|(ticket, _)| ticket.job() == other.ticket.job());
-                let Ticket { cost, .. } = other.ticket;
-                if previous.is_none_or(|previous| !cost.is_within(previous))
-                    && is_in_line(other)
-                    && !is_wanted()
-                {
-                    self.tickets.push((other.ticket, false));
+                let is_wanted = || self.tickets.iter().rev().any(|(ticket, _)| ticket.job() == other.job());
+                let Ticket { cost, .. } = *other;
+                if previous.is_none_or(|previous| !cost.is_within(previous)) && !is_wanted() {
+                    self.tickets.push((*other, false));
                     previous = Some(cost);
                 }
             }
-            others.next_if(|other| other.ticket.job() == next.job());
+            others.next_if(|other| other.job() == next.job());
             self.tickets.push((next, true));
         }
         self.tickets.reverse();
@@ -82,11 +83,24 @@ pub(super) struct Line {
 }
 
 impl Line {
-    /// Pending jobs, best first. This is fastest if each queue's jobs come in ascending rank.
-    pub(super) fn of_pending(tree: &QueueTree, tickets: &[Ticket]) -> Line {
+    /// The pending jobs, or `None` if none is wanted. A group has one job in line at a time, so the line has to be read with
+    /// [`pop_backlog`](Self::pop_backlog). `is_final` promises that a job that isn't wanted now won't be later.
+    pub(super) fn of_backlog(session: &Session<'_>, role: Role<'_>, is_final: bool) -> Option<Line> {
+        let tree = &*session.transaction.tree;
+        let with_role = |first: Waiting| Some((first.ticket, role(session, &first)?));
+        let mut firsts: Vec<(Ticket, bool)> = session.roster.waiting.firsts().filter_map(with_role).collect();
+        firsts.iter().find(|(_, is_wanted)| *is_wanted)?;
+        firsts.shared_sort_by_key(|(ticket, _)| Reverse((ticket.queue, ticket.rank)));
         let mut line = Line::new(tree, false);
-        tickets.iter().rev().for_each(|&ticket| line.push(tree, ticket));
-        line
+        for (ticket, is_wanted) in firsts.extract_if(.., |(_, is_wanted)| *is_wanted || !is_final) {
+            line.insert(tree, ticket, is_wanted);
+        }
+        for queue in line.contested(tree) {
+            let own = firsts[firsts.partition_point(|(ticket, _)| ticket.queue > queue)..].iter();
+            own.take_while(|(ticket, _)| ticket.queue == queue)
+                .for_each(|&(ticket, _)| line.insert(tree, ticket, false));
+        }
+        Some(line)
     }
 
     /// Possible victims, worst first.
@@ -96,43 +110,46 @@ impl Line {
         line
     }
 
-    /// The `wanted` jobs, in the order that they have in a line with all the pending jobs that `is_in_line` accepts.
-    ///
-    /// The other jobs are never returned, but a queue's standing depends on its next job, so they can change the order.
-    /// That is only possible in the subtrees that compete for a wanted job, so the rest are left out.
-    /// `is_complete` promises that nothing will be pushed later, which lets it leave out more.
-    pub(super) fn among_pending(
-        session: &Session<'_>,
-        wanted: &[Ticket],
-        is_in_line: &dyn Fn(&Waiting) -> bool,
-        is_complete: bool,
-    ) -> Line {
+    /// The `wanted` jobs, in the order that they have in a line with all the pending jobs. Nothing may be pushed later.
+    pub(super) fn among_pending(session: &Session<'_>, wanted: &[Ticket]) -> Line {
         let tree = &*session.transaction.tree;
-        let mut line = Line::of_pending(tree, wanted);
-        let mut fork = line.root();
-        while let [only] = line.branches[fork].children[..] {
-            fork = only;
-        }
-        let mut subtrees = line.branches[fork].children.clone();
-        while let Some(queue) = subtrees.pop() {
-            subtrees.extend(&tree[queue].children);
-            let others = &session.roster.waiting[queue];
-            if is_complete
-                && tree[queue].parent.unwrap_or(line.root()) == fork
-                && tree[queue].children.is_empty()
-            {
-                line.branches[queue].add_obstacles(others, is_in_line);
+        let mut line = Line::new(tree, false);
+        wanted.iter().rev().for_each(|&ticket| line.push(tree, ticket));
+        for queue in line.contested(tree) {
+            let others = &session.roster.waiting.queues[queue];
+            if tree[queue].children.is_empty() && line.competes_alone(tree, queue) {
+                line.branches[queue].add_obstacles(others);
                 continue;
             }
             let wanted_here: Vec<JobId> =
                 line.branches[queue].tickets.iter().map(|(ticket, _)| ticket.job()).collect();
-            for waiting in others.iter().rev() {
-                if is_in_line(waiting) && !wanted_here.contains(&waiting.ticket.job()) {
-                    line.insert(tree, waiting.ticket, false);
-                }
+            for &(other, _) in others.iter().rev().filter(|(other, _)| !wanted_here.contains(&other.job())) {
+                line.insert(tree, other, false);
             }
         }
         line
+    }
+
+    /// The queues in the subtrees that compete for the jobs in line. A queue's standing depends on its next job, so the
+    /// other jobs there can change the order.
+    fn contested(&self, tree: &QueueTree) -> Vec<QueueId> {
+        let mut fork = self.root();
+        while let [only] = self.branches[fork].children[..] {
+            fork = only;
+        }
+        let (mut subtrees, mut queues) = (self.branches[fork].children.clone(), Vec::new());
+        while let Some(queue) = subtrees.pop() {
+            subtrees.extend(&tree[queue].children);
+            queues.push(queue);
+        }
+        queues
+    }
+
+    /// Whether none of a queue's ancestors has a rival, so that only its own standing decides when it is served.
+    fn competes_alone(&self, tree: &QueueTree, queue: QueueId) -> bool {
+        let rivals =
+            |above: QueueId| self.branches[tree[above].parent.unwrap_or(self.root())].children.len() - 1;
+        tree.path(queue).skip(1).all(|above| !self.branches[above].is_empty() && rivals(above) == 0)
     }
 
     pub(super) fn push(&mut self, tree: &QueueTree, ticket: Ticket) {
@@ -140,28 +157,71 @@ impl Line {
     }
 
     pub(super) fn pop(&mut self, session: &Session<'_>) -> Option<Ticket> {
-        while self.wanted > 0 {
-            let mut queue = self.root();
-            while let Some(child) = self.best_child(queue, session) {
-                self.branches[queue].last_served = Some(child);
-                queue = child;
-            }
-            let (ticket, is_wanted) = self.branches[queue].tickets.pop()?;
-            self.branches[queue].taken += ticket.cost;
-            let tree = &session.transaction.tree;
-            for queue in tree.path(queue) {
-                self.branches[queue].standing = None;
-                if self.branches[queue].is_empty() {
-                    let parent = tree[queue].parent.unwrap_or(self.root());
-                    self.branches[parent].children.retain(|&child| child != queue);
-                }
-            }
+        loop {
+            let (ticket, is_wanted) = self.choose(session)?;
+            self.remove_first(&session.transaction.tree, ticket.queue);
             if is_wanted {
-                self.wanted -= 1;
                 return Some(ticket);
             }
         }
-        None
+    }
+
+    /// The next job that is still wanted.
+    ///
+    /// Once a job has been passed over, the rest of its group would follow the jobs before them at once, since their queue
+    /// has already been served with that standing. So the group is parked until the queue's use may change.
+    pub(super) fn pop_backlog(&mut self, session: &Session<'_>, role: Role<'_>) -> Option<Waiting> {
+        let (tree, backlog) = (&*session.transaction.tree, &session.roster.waiting);
+        loop {
+            let (ticket, is_wanted) = self.choose(session)?;
+            let (job, group) = backlog.find(&ticket).unzip();
+            let job = job.filter(|job| is_wanted && role(session, job) != Some(false));
+            self.branches[ticket.queue].parked.extend(group.filter(|&group| backlog.groups[group].is_shared));
+            if job.is_some() || !self.competes_alone(tree, ticket.queue) {
+                self.unpark(ticket.queue, ticket.rank, session, role);
+            }
+            self.remove_first(tree, ticket.queue);
+            if job.is_some() {
+                return job;
+            }
+        }
+    }
+
+    /// Lines up the next job of each of a leaf's parked groups, behind the job with the rank `first`.
+    fn unpark(&mut self, queue: QueueId, first: Rank, session: &Session<'_>, role: Role<'_>) {
+        while let Some(group) = self.branches[queue].parked.pop() {
+            if let Some(next) = session.roster.waiting.groups[group].first_after(first)
+                && let Some(is_wanted) = role(session, &next)
+            {
+                self.insert(&session.transaction.tree, next.ticket, is_wanted);
+            }
+        }
+    }
+
+    /// The job whose turn it is, unless no wanted job is left.
+    fn choose(&mut self, session: &Session<'_>) -> Option<(Ticket, bool)> {
+        if self.wanted == 0 {
+            return None;
+        }
+        let mut queue = self.root();
+        while let Some(child) = self.best_child(queue, session) {
+            self.branches[queue].last_served = Some(child);
+            queue = child;
+        }
+        self.branches[queue].tickets.last().copied()
+    }
+
+    fn remove_first(&mut self, tree: &QueueTree, leaf: QueueId) {
+        let Some((ticket, is_wanted)) = self.branches[leaf].tickets.pop() else { return };
+        self.branches[leaf].taken += ticket.cost;
+        self.wanted -= usize::from(is_wanted);
+        for queue in tree.path(leaf) {
+            self.branches[queue].standing = None;
+            if self.branches[queue].is_empty() {
+                let parent = tree[queue].parent.unwrap_or(self.root());
+                self.branches[parent].children.retain(|&child| child != queue);
+            }
+        }
     }
 
     /// Orders the queues as if `leaf` used this much more. The rule for changes between two turns applies here too.
@@ -174,12 +234,18 @@ impl Line {
         session.used(queue) + self.branches[queue].assumed
     }
 
-    /// Catches up after an eviction, which changes other queues' use and the victims' next pods.
-    pub(super) fn refresh(&mut self, session: &Session<'_>) {
-        for branch in &mut self.branches {
+    /// Catches up after an eviction, which changes other queues' use and the victims' next pods. Every job is wanted again.
+    pub(super) fn refresh(&mut self, session: &Session<'_>, role: Role<'_>) {
+        for queue in 0..self.branches.len() {
+            let branch = &mut self.branches[queue];
             branch.standing = None;
-            for (ticket, _) in &mut branch.tickets {
-                ticket.cost = session.roster.find_waiting(ticket).map_or(ticket.cost, |now| now.ticket.cost);
+            for (ticket, is_wanted) in &mut branch.tickets {
+                ticket.cost =
+                    session.roster.waiting.find(ticket).map_or(ticket.cost, |(now, _)| now.ticket.cost);
+                self.wanted += usize::from(!std::mem::replace(is_wanted, true));
+            }
+            if let Some(&(first, _)) = branch.tickets.last() {
+                self.unpark(queue, first.rank, session, role);
             }
         }
     }

@@ -54,6 +54,7 @@
 
 mod allocate;
 mod amount;
+mod backlog;
 mod config;
 mod dead_ends;
 mod dry_run;

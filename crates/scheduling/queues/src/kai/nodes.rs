@@ -1,5 +1,7 @@
 //! What KAI knows about the nodes: facts that only change with a node, and the GPUs that are free.
 
+use std::cell::RefCell;
+
 use switchyard_model::SharedSort;
 
 use super::amount::{Amount, ONE_GPU};
@@ -76,7 +78,7 @@ pub(super) struct FreeGpus {
     pub(super) nodes: Vec<u32>,
     pub(super) total: i64,
     /// The results of [`slots`](Self::slots) so far.
-    slots: Vec<(i64, i64)>,
+    slots: RefCell<Vec<(i64, i64)>>,
 }
 
 impl FreeGpus {
@@ -84,7 +86,7 @@ impl FreeGpus {
         let nodes = cluster.nodes.iter().zip(&table.facts);
         let by_node: Vec<i64> = nodes.map(|(state, facts)| free_gpus(state, facts)).collect();
         let nodes = table.all.iter().copied().filter(|&node| by_node[node as usize] > 0).collect();
-        FreeGpus { total: by_node.iter().sum(), nodes, by_node, slots: Vec::new() }
+        FreeGpus { total: by_node.iter().sum(), nodes, by_node, slots: RefCell::default() }
     }
 
     pub(super) fn on(&self, node: u32) -> i64 {
@@ -100,17 +102,17 @@ impl FreeGpus {
             Err(place) if free > 0 => self.nodes.insert(place, node),
             _ => {}
         }
-        self.slots.clear();
+        self.slots.get_mut().clear();
     }
 
     /// How many pods with this many GPUs the nodes could hold if nothing else mattered.
-    pub(super) fn slots(&mut self, size: i64) -> i64 {
-        if let Some(&(_, slots)) = self.slots.iter().find(|&&(known, _)| known == size) {
+    pub(super) fn slots(&self, size: i64) -> i64 {
+        if let Some(&(_, slots)) = self.slots.borrow().iter().find(|&&(known, _)| known == size) {
             return slots;
         }
         let free = self.nodes.iter().map(|&node| self.on(node));
         let slots = free.filter(|&free| free >= size).map(|free| free / size).sum();
-        self.slots.push((size, slots));
+        self.slots.borrow_mut().push((size, slots));
         slots
     }
 }

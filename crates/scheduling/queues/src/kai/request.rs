@@ -77,7 +77,7 @@ impl Request {
 }
 
 /// The smallest of some pods. It gives a quick upper bound on how many of them fit.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Smallest {
     pub(super) size: Amount,
     /// How many pods are at least this large.

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::PodSpec;
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SimDuration, SimTime};
 
 use super::amount::Amount;
+use super::backlog::{Backlog, Group};
 use super::nodes::NodeTable;
 use super::options::TopologyConstraint;
 use super::request::{Request, Smallest};
@@ -42,7 +43,7 @@ pub(super) struct Rank {
 }
 
 /// A job in a [`Line`](super::job_order::Line).
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Ticket {
     pub(super) rank: Rank,
     pub(super) queue: QueueId,
@@ -64,25 +65,31 @@ impl Ticket {
 }
 
 /// A job with pending pods.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Waiting {
     pub(super) ticket: Ticket,
     /// Whether the job has enough pods for its minimum.
     pub(super) is_ready: bool,
     pub(super) is_preemptible: bool,
-    /// When its preemption delay ends.
-    pub(super) may_evict_at: SimTime,
+    pub(super) preemption_delay: SimDuration,
     /// Jobs are similar if they have the same constraints, and had as many pending pods when the cycle began.
     pub(super) signature: (usize, usize),
     pub(super) pending_pods: usize,
     /// The total request of the job's pending pods.
-    requested: Amount,
+    pub(super) requested: Amount,
     /// What its next pods count against limits.
     pub(super) limited_cost: Amount,
     /// The GPUs of its next pods, without requests for GPU memory.
     pub(super) nominal_gpus: i64,
     pub(super) largest_pod: Amount,
     pub(super) smallest: Smallest,
+}
+
+impl Waiting {
+    /// When its preemption delay ends.
+    pub(super) fn may_evict_at(&self) -> SimTime {
+        self.ticket.rank.created + self.preemption_delay
+    }
 }
 
 /// What the roster remembers about every job.
@@ -120,8 +127,7 @@ impl Constraints {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Roster {
     pub(super) records: BTreeMap<JobId, Record>,
-    /// The jobs with pending pods, by queue and rank.
-    pub(super) waiting: Vec<Vec<Waiting>>,
+    pub(super) waiting: Backlog,
     /// The preemptible jobs with running or pipelined pods, by queue and rank.
     pub(super) evictable: Vec<Vec<Ticket>>,
     /// The IDs of the jobs in `evictable`, to draw samples from.
@@ -140,7 +146,7 @@ pub(super) struct Roster {
 impl Roster {
     pub(super) fn new(queues: usize) -> Roster {
         Roster {
-            waiting: vec![Vec::new(); queues],
+            waiting: Backlog { queues: vec![Vec::new(); queues], groups: Vec::new() },
             evictable: vec![Vec::new(); queues],
             non_preemptible: vec![Amount::default(); queues],
             ..Roster::default()
@@ -174,20 +180,35 @@ impl Roster {
         for job in std::mem::take(&mut self.changed) {
             if let Some((record, entry)) = self.records.get_mut(&job).zip(cluster.jobs.get(&job)) {
                 record.signature.1 = entry.pending_pods as usize;
-                self.update(job, cluster, nodes);
+                self.update(job, cluster, nodes, true);
             }
         }
+        while self.waiting.groups.pop_if(|group| group.ranks.is_empty()).is_some() {}
+        debug_assert!(self.is_current(cluster, nodes), "a job changed without being listed again");
+    }
+
+    fn is_current(&self, cluster: &Cluster, nodes: &NodeTable) -> bool {
+        self.waiting.all().count() == cluster.waiting.len()
+            && self.waiting.all().all(|waiting| {
+                let entry = &cluster.jobs[&waiting.ticket.job()];
+                self.describe_waiting(entry, active_pods(&entry.job), nodes) == Some(waiting)
+            })
     }
 
     /// Lists a job again after its pods have changed.
-    pub(super) fn update(&mut self, id: JobId, cluster: &Cluster, nodes: &NodeTable) {
+    pub(super) fn update(
+        &mut self,
+        id: JobId,
+        cluster: &Cluster,
+        nodes: &NodeTable,
+        is_between_cycles: bool,
+    ) {
         self.unlist(id, &cluster.tree);
         let entry = &cluster.jobs[&id];
         let (job, queue, active) = (&entry.job, entry.queue, active_pods(&entry.job));
         let ticket = Ticket::new(entry, active, running_cost(job, job.pods.iter()));
         if let Some(waiting) = self.describe_waiting(entry, active, nodes) {
-            let list = &mut self.waiting[queue];
-            list.insert(list.partition_point(|other| other.ticket.rank < ticket.rank), waiting);
+            self.waiting.insert(waiting, is_between_cycles && active == 0);
         }
         if active > 0 && is_preemptible(job) && cluster.tree[queue].children.is_empty() {
             let list = &mut self.evictable[queue];
@@ -204,15 +225,6 @@ impl Roster {
         }
     }
 
-    /// The job of a ticket, if it still has pending pods.
-    pub(super) fn find_waiting(&self, ticket: &Ticket) -> Option<&Waiting> {
-        let list = &self.waiting[ticket.queue];
-        match list.binary_search_by_key(&ticket.rank, |waiting| waiting.ticket.rank) {
-            Ok(place) => list.get(place),
-            Err(_) => list.iter().find(|waiting| waiting.ticket.job() == ticket.job()),
-        }
-    }
-
     pub(super) fn find_evictable(&self, job: JobId) -> Option<Ticket> {
         let record = self.records.get(&job)?;
         let list = &self.evictable[record.queue];
@@ -222,9 +234,9 @@ impl Roster {
     /// What the running and pending pods of each queue, and of those below it, request.
     pub(super) fn requests(&self, cluster: &Cluster) -> Vec<Amount> {
         let mut requests: Vec<Amount> = cluster.queues.iter().map(|load| load.held.into()).collect();
-        for (queue, list) in self.waiting.iter().enumerate() {
-            let pending: Amount = list.iter().map(|waiting| waiting.requested).sum();
-            cluster.tree.path(queue).for_each(|queue| requests[queue] += pending);
+        for Group { sample, ranks, .. } in &self.waiting.groups {
+            let pending = Amount(sample.requested.0.map(|each| each.saturating_mul(ranks.len() as i64)));
+            cluster.tree.path(sample.ticket.queue).for_each(|queue| requests[queue] += pending);
         }
         requests
     }
@@ -256,7 +268,7 @@ impl Roster {
             ticket: Ticket::new(entry, active, cost(nodes.smallest_gpu_mib)),
             is_ready: active + pending_pods >= minimum(job),
             is_preemptible: is_preemptible(job),
-            may_evict_at: job.created + job.kai.preemption_delay,
+            preemption_delay: job.kai.preemption_delay,
             signature: self.records.get(&job.id)?.signature,
             pending_pods,
             requested: pending
@@ -272,10 +284,8 @@ impl Roster {
     fn unlist(&mut self, job: JobId, tree: &QueueTree) {
         let Some(record) = self.records.get_mut(&job) else { return };
         let Some(rank) = record.rank.take() else { return };
-        let (waiting, evictable) = (&mut self.waiting[record.queue], &mut self.evictable[record.queue]);
-        if let Ok(place) = waiting.binary_search_by_key(&rank, |waiting| waiting.ticket.rank) {
-            waiting.remove(place);
-        }
+        self.waiting.remove(record.queue, rank);
+        let evictable = &mut self.evictable[record.queue];
         if let Ok(place) = evictable.binary_search_by_key(&rank, |ticket| ticket.rank) {
             evictable.remove(place);
             self.evictable_ids.remove(self.evictable_ids.partition_point(|&other| other < job));

@@ -108,8 +108,8 @@ impl Session<'_> {
             return;
         }
         let mut verdicts = std::mem::take(&mut self.log.verdicts);
-        for waiting in self.roster.waiting.iter().flatten() {
-            verdicts.entry(waiting.ticket.job()).or_insert_with(|| self.untried_step(waiting));
+        for waiting in self.roster.waiting.all() {
+            verdicts.entry(waiting.ticket.job()).or_insert_with(|| self.untried_step(&waiting));
         }
         for (job, step) in verdicts {
             self.log.note(job, || step);

@@ -124,7 +124,7 @@ impl Session<'_> {
         let mut previous = None;
         for PodKey { job, .. } in changed {
             if previous.replace(job) != Some(job) {
-                self.roster.update(job, cluster, self.nodes);
+                self.roster.update(job, cluster, self.nodes, false);
                 self.roster.changed.insert(job);
             }
         }

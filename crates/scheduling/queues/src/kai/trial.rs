@@ -177,7 +177,7 @@ impl Session<'_> {
             tickets.push(Ticket::new(entry, active_pods(&entry.job), self.ticket_cost(&next)));
             turns.push((entry.job.id, next));
         }
-        let mut line = Line::among_pending(self, &tickets, &|_| true, true);
+        let mut line = Line::among_pending(self, &tickets);
         while let Some(ticket) = line.pop(self) {
             let job = ticket.job();
             let turn = turns.binary_search_by_key(&job, |(job, _)| *job).ok();

@@ -2,44 +2,83 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SharedSort};
 
+use super::backlog::{Age, Backlog};
 use super::config::Pass;
 use super::hypernodes::HyperNodeId;
 use super::nodes::{Choice, Vacancies, are_alike};
+use super::order::Rank;
 use super::session::{Session, Tally};
-use crate::transaction::Operation;
+use crate::transaction::{Checkpoint, Operation};
 use crate::tree::QueueId;
 use crate::{Pod, PodKey, Usage};
 
-impl Session<'_> {
+/// A job's rank, and the younger jobs of its group, which get in line one at a time.
+type Turn<'a> = (Rank, &'a [Age]);
+
+impl<'a> Session<'a> {
     pub(super) fn allocate(&mut self) {
-        let jobs = self.active_jobs(|_, _, tally| tally.pending > 0);
-        if jobs.iter().all(Vec::is_empty) {
+        let mut lines = self.lines();
+        if lines.iter().all(Vec::is_empty) {
             return;
         }
         let mut vacancies = Vacancies::new(&self.cluster);
-        let mut jobs: Vec<_> = jobs.iter().map(|jobs| self.ranked(jobs)).collect();
         // The pods that an elastic job has left to try.
         let mut untried: BTreeMap<JobId, VecDeque<PodKey>> = BTreeMap::new();
-        let mut queues = self.queue_heap(&|queue| !jobs[queue].is_empty());
+        // The rest of each group whose last job was hopeless. The queue stays first until one of its jobs takes a turn.
+        let mut parked: Vec<&[Age]> = Vec::new();
+        let mut queues = self.queue_heap(&|queue| !lines[queue].is_empty());
         while let Some(queue) = self.next_queue(&mut queues) {
+            let line = &mut lines[queue];
             if self.is_overused(queue) {
-                jobs[queue].iter().for_each(|&(_, (_, job))| self.block_overused(job, queue));
+                line.iter().for_each(|&((_, (_, job)), _)| self.block_overused(job, queue));
                 continue;
             }
-            let Some((_, (_, job))) = jobs[queue].pop() else { continue };
-            if !self.is_hopeless(job, queue, &mut vacancies) {
+            let Some((rank @ (_, (_, job)), younger)) = line.pop() else {
+                parked.clear();
+                continue;
+            };
+            let is_hopeless = self.is_hopeless(job, queue, &mut vacancies);
+            if is_hopeless && !self.is_overdue(self.job(job)) {
+                parked.push(younger);
+            } else {
+                for jobs in parked.drain(..).chain([younger]) {
+                    let passed = jobs.partition_point(|&(_, job)| self.rank(job) < rank);
+                    if let [(_, next), younger @ ..] = &jobs[passed..] {
+                        insert(line, (self.rank(*next), younger));
+                    }
+                }
+            }
+            if !is_hopeless {
                 let mut pods = untried.remove(&job).unwrap_or_else(|| self.pending_pods(job, false).into());
                 if self.take_turn(job, &mut pods, &vacancies) && !pods.is_empty() {
-                    let rank = self.rank(job);
-                    let place = jobs[queue].partition_point(|other| *other > rank);
-                    jobs[queue].insert(place, rank);
+                    insert(line, (self.rank(job), &[]));
                     untried.insert(job, pods);
                 }
             }
             self.return_queue(&mut queues, queue);
         }
+    }
+
+    /// The jobs of each queue, with the first to be served last.
+    fn lines(&self) -> Vec<Vec<Turn<'a>>> {
+        let Backlog { groups, others } = &self.engine.backlog;
+        // In a hierarchy, even a hopeless turn can reorder the heap of queues. An earlier action may have changed a job.
+        let uses_groups = !self.log.explains_pending
+            && !self.config.has_hierarchy
+            && self.nominations.is_empty()
+            && self.cluster.changes_since(Checkpoint::default()).is_empty();
+        let single = if uses_groups { others } else { &self.cluster.waiting };
+        let mut lines = Vec::new();
+        for jobs in self.active_jobs(single, |_, _, tally| tally.pending > 0) {
+            lines.push(jobs.iter().map(|&job| (self.rank(job), &[][..])).collect::<Vec<Turn<'a>>>());
+        }
+        for (shape, jobs) in groups.iter().filter(|_| uses_groups) {
+            lines[shape.queue].push((self.rank(jobs[0].1), &jobs[1..]));
+        }
+        lines.iter_mut().for_each(|line| line.shared_sort_by(|one, other| other.0.cmp(&one.0)));
+        lines
     }
 
     /// Whether a job of identical pods is sure to end its turn with nothing. Counting is much faster than placing pods
@@ -153,8 +192,10 @@ impl Session<'_> {
     }
 
     pub(super) fn backfill(&mut self) {
-        let jobs =
-            self.active_jobs(|session, _, tally| tally.best_effort > 0 && session.can_start(tally)).concat();
+        let others = &self.engine.backlog.others;
+        let jobs = self
+            .active_jobs(others, |session, _, tally| tally.best_effort > 0 && session.can_start(tally))
+            .concat();
         if jobs.is_empty() {
             return;
         }
@@ -178,4 +219,8 @@ impl Session<'_> {
             }
         }
     }
+}
+
+fn insert<'a>(line: &mut Vec<Turn<'a>>, turn: Turn<'a>) {
+    line.insert(line.partition_point(|other| other.0 > turn.0), turn);
 }

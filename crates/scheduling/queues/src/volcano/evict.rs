@@ -52,7 +52,7 @@ struct Prospects {
 
 impl Session<'_> {
     pub(super) fn preempt(&mut self) {
-        let mut starving = self.active_jobs(|session, job, tally| {
+        let mut starving = self.active_jobs(&self.cluster.waiting, |session, job, tally| {
             session.is_starving(tally) && job.volcano.network_topology.is_none()
         });
         let mut heaps = self.job_heaps(starving.clone());
@@ -78,7 +78,8 @@ impl Session<'_> {
     }
 
     pub(super) fn reclaim(&mut self) {
-        let starving = self.active_jobs(|session, _, tally| session.is_starving(tally));
+        let starving =
+            self.active_jobs(&self.cluster.waiting, |session, _, tally| session.is_starving(tally));
         if starving.iter().all(Vec::is_empty) {
             return;
         }

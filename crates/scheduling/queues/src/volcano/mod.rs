@@ -73,6 +73,7 @@
 //! arguments of overcommit and network-topology-aware weren't recorded. Their rules are assumed.
 
 mod allocate;
+mod backlog;
 mod causes;
 mod config;
 mod enqueue;
@@ -98,6 +99,7 @@ use std::sync::Arc;
 use switchyard_kube::Amounts;
 use switchyard_model::{JobId, SimDuration, SimTime};
 
+use self::backlog::Backlog;
 use self::config::{Config, Pass, Plugin};
 use self::hypernodes::HyperNodes;
 use self::nodes::are_alike;
@@ -132,6 +134,7 @@ pub(crate) fn build(setup: &Setup<'_>, packs_gpus: bool) -> Result<Built, QueueE
         hypernodes,
         total: None,
         unsettled: BTreeSet::new(),
+        backlog: Backlog::default(),
         has_more_to_do: false,
         retries: 0,
         retry_at: None,
@@ -151,6 +154,7 @@ struct Volcano {
     job_counts: Vec<u32>,
     /// The jobs whose phase is Pending or may be out of date. A cycle leaves the phases of the others alone.
     unsettled: BTreeSet<JobId>,
+    backlog: Backlog,
     has_more_to_do: bool,
     /// The number of cycles in a row in which other random draws might have let a job go on.
     retries: u32,
@@ -197,6 +201,7 @@ impl Volcano {
         let enqueues_first = self.config.passes.first() == Some(&Pass::Enqueue);
         for update in outcome.jobs {
             let Some(entry) = cluster.jobs.get_mut(&update.job) else { continue };
+            self.backlog.set_aside(entry.job.age());
             let is_stalled = entry.job.stalled.is_some();
             let (job, pods) = (&mut entry.job.volcano, entry.job.pods.len() as u32);
             let before = std::mem::replace(&mut job.phase, update.phase);
@@ -215,6 +220,7 @@ impl Volcano {
         }
         for (pod, node) in outcome.nominations {
             if let Some(entry) = cluster.jobs.get_mut(&pod.job) {
+                self.backlog.set_aside(entry.job.age());
                 entry
                     .job
                     .volcano
@@ -239,6 +245,7 @@ impl Engine for Volcano {
                 self.job_counts[entry.queue] += 1;
                 self.unsettled.insert(id);
                 let job = &mut entry.job;
+                self.backlog.set_aside(job.age());
                 let is_like_first =
                     |pod: &Pod| !is_best_effort(&pod.spec) && are_alike(&pod.spec, &job.pods[0].spec);
                 job.volcano.is_uniform = job.pods.iter().all(is_like_first);
@@ -254,9 +261,11 @@ impl Engine for Volcano {
             Event::JobRemoved(entry) => {
                 self.job_counts[entry.queue] -= 1;
                 self.unsettled.remove(&entry.job.id);
+                self.backlog.set_aside(entry.job.age());
             }
             Event::PodChanged(key @ PodKey { job, index }) => {
                 self.unsettled.insert(job);
+                self.backlog.set_aside(cluster.jobs[&job].job.age());
                 let is_gone = cluster.pod(key).is_some_and(|pod| pod.bound.is_none());
                 let Some(entry) = cluster.jobs.get_mut(&job).filter(|_| is_gone) else { return };
                 let status = &mut entry.job.volcano;
@@ -278,6 +287,7 @@ impl Engine for Volcano {
                 hypernodes.assign(&cluster.nodes);
             }
         }
+        self.backlog.refresh(cluster);
         let mut session = Session::open(self, cluster, now, draws, log);
         if !self.config.has(Pass::Enqueue) {
             session.enqueue_all();

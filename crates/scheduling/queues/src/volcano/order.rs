@@ -74,7 +74,7 @@ impl Session<'_> {
     /// Sorts jobs so that the first to be served is the last in the list.
     pub(super) fn ranked(&self, jobs: &[JobId]) -> Vec<Rank> {
         let mut ranks: Vec<Rank> = jobs.iter().map(|&job| self.rank(job)).collect();
-        ranks.sort_unstable_by(|one, other| other.cmp(one));
+        ranks.shared_sort_by(|one, other| other.cmp(one));
         ranks
     }
 

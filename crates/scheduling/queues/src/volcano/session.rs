@@ -230,10 +230,14 @@ impl<'a> Session<'a> {
         job.volcano.phase != Phase::Pending || self.enqueued.contains(&job.id)
     }
 
-    /// The jobs with pending pods that the actions consider, by queue. They are enqueued and have enough pods.
-    pub(super) fn active_jobs(&self, include: fn(&Self, &Job, Tally) -> bool) -> Vec<Vec<JobId>> {
+    /// Those of these jobs that the actions consider, by queue. They are enqueued and have enough pods.
+    pub(super) fn active_jobs(
+        &self,
+        jobs: &BTreeSet<JobId>,
+        include: fn(&Self, &Job, Tally) -> bool,
+    ) -> Vec<Vec<JobId>> {
         let mut queues = vec![Vec::new(); self.shares.len()];
-        for entry in self.cluster.waiting.iter().map(|&job| self.entry(job)) {
+        for entry in jobs.iter().map(|&job| self.entry(job)) {
             let tally = Tally::of(entry);
             let has_enough_pods = tally.valid() >= tally.minimum || !self.config.has_gangs;
             if self.is_enqueued(&entry.job) && has_enough_pods && include(self, &entry.job, tally) {
