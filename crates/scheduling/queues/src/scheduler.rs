@@ -1,6 +1,6 @@
 //! The public interface of the three schedulers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{Node, PodSpec};
@@ -29,6 +29,8 @@ pub struct QueueScheduler {
     unmodeled: Arc<[String]>,
     explains: bool,
     budget: SearchBudget,
+    /// The IDs of the [served jobs](Self::served_jobs).
+    served: BTreeSet<JobId>,
 }
 
 impl QueueScheduler {
@@ -62,6 +64,7 @@ impl QueueScheduler {
             unmodeled: left_out.into(),
             explains: false,
             budget: SearchBudget::default(),
+            served: BTreeSet::new(),
         };
         for (index, node) in (0..).zip(nodes) {
             scheduler.set_node(index, node, now);
@@ -172,6 +175,7 @@ impl QueueScheduler {
         }
         let id = job.id;
         self.remove_job(id, now);
+        self.served.extend(has_status(&job).then_some(id));
         self.cluster.add_job(job, queue);
         self.engine.observe(Event::JobAdded(id), &mut self.cluster, now);
         Ok(())
@@ -180,6 +184,7 @@ impl QueueScheduler {
     /// Removes a job that has finished or was deleted, with all its pods.
     pub fn remove_job(&mut self, id: JobId, now: SimTime) {
         if let Some(entry) = self.cluster.remove_job(id) {
+            self.served.remove(&id);
             self.engine.observe(Event::JobRemoved(&entry), &mut self.cluster, now);
         }
     }
@@ -192,6 +197,12 @@ impl QueueScheduler {
     /// All jobs, by ID.
     pub fn jobs(&self) -> impl Iterator<Item = &Job> {
         self.cluster.jobs.values().map(|entry| &entry.job)
+    }
+
+    /// The jobs that may have an admission, bound pods or a status in Kueue, by ID. This saves a look at every pending job.
+    pub fn served_jobs(&self) -> impl Iterator<Item = &Job> {
+        debug_assert!(self.jobs().all(|job| !has_status(job) || self.served.contains(&job.id)));
+        self.served.iter().filter_map(|&id| self.job(id))
     }
 
     /// A bound pod starts terminating.
@@ -220,6 +231,8 @@ impl QueueScheduler {
         let mut log = Log { explains: self.explains, budget: self.budget, ..Log::default() };
         self.engine.cycle(&mut self.cluster, now, draws, &mut log);
         self.budget = log.budget;
+        let served = log.decisions.iter().filter(|decision| decision.action != Action::Enqueue);
+        self.served.extend(served.map(|decision| decision.job));
         log.decisions
     }
 
@@ -292,6 +305,10 @@ impl QueueScheduler {
         }
         queues
     }
+}
+
+fn has_status(job: &Job) -> bool {
+    job.admission.is_some() || job.bindings().next().is_some() || job.kueue.status().is_some()
 }
 
 fn job_status(job: &Job) -> JobStatus {

@@ -47,8 +47,14 @@ impl Kueue {
         let mut heads: Vec<_> =
             self.pending.heads().map(|head| (!self.pending.is_preemptor(head), head.rank)).collect();
         heads.sort_unstable();
-        let mut plans: Vec<Plan> =
-            heads.iter().filter_map(|(_, rank)| self.plan(rank.id, None, cluster, log.explains)).collect();
+        let mut plans = Vec::new();
+        for (_, rank) in heads {
+            // Most plans fail, and only an explanation of the pending jobs reads the steps of those.
+            let plan = self.plan(rank.id, None, cluster, log.explains_pending);
+            let lacks_steps =
+                log.explains && !log.explains_pending && plan.as_ref().is_some_and(Plan::is_viable);
+            plans.extend(if lacks_steps { self.plan(rank.id, None, cluster, true) } else { plan });
+        }
         let mut cycle = Cycle::default();
         while let Some(position) = self.next_plan(&plans) {
             self.admit_or_preempt(plans.remove(position), &mut cycle, cluster, now, log);

@@ -43,7 +43,7 @@ impl Kueue {
         }
         // Only a cycle shows which heads lose out to other heads.
         if self.blocked.is_empty() {
-            let mut trial = Log { explains: true, ..Log::default() };
+            let mut trial = Log::of_pending();
             self.run_cycle(cluster, now, &mut trial);
             let has_lost = |steps: &[Step]| steps.last().is_some_and(|step| step.kind == StepKind::Wait);
             log.steps.extend(trial.steps.into_iter().filter(|(_, steps)| has_lost(steps)));

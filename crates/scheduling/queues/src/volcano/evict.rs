@@ -47,7 +47,10 @@ struct Prospects {
     freeable: Vec<Usage>,
     /// The nodes that could have enough for each kind of pod that has been looked at.
     promising: Vec<(Arc<PodSpec>, Vec<u32>)>,
+    /// A reusable buffer.
     candidates: Vec<PodKey>,
+    /// Whether the search's first step has yet to be written. Most searches end before any step is worth keeping.
+    owes_step: bool,
 }
 
 impl Session<'_> {
@@ -122,7 +125,7 @@ impl Session<'_> {
         let (checkpoint, steps) = (self.cluster.checkpoint(), self.log.step_count(job));
         let mut tally = Tally::of(self.entry(job));
         let (mut failure, mut is_untouched) = (None, true);
-        self.note_search(job, scope);
+        prospects.owes_step = true;
         for pod in self.pending_pods(job, false) {
             if !self.is_starving(tally) {
                 break;
@@ -141,6 +144,7 @@ impl Session<'_> {
                 }
             }
         }
+        prospects.owes_step = false;
         if !is_untouched && self.may_hold(self.job(job), tally) {
             self.keep(job, scope, checkpoint, steps);
             self.block_holding(job);
@@ -204,7 +208,7 @@ impl Session<'_> {
             };
             let drawn = self.draws.pick(Subject::VictimNode(pod, &nodes[next..next + ties]), ties);
             nodes.swap(next, next + drawn);
-            if self.make_room_on(nodes[next], pod, scope, &mut prospects.candidates) {
+            if self.make_room_on(nodes[next], pod, scope, prospects) {
                 return Ok(());
             }
         }
@@ -305,8 +309,9 @@ impl Session<'_> {
         promising.map(|(index, _)| index).collect()
     }
 
-    /// Tries to make room for a pod by evicting others from one node. `candidates` is a reusable buffer.
-    fn make_room_on(&mut self, node: u32, pod: PodKey, scope: Scope, candidates: &mut Vec<PodKey>) -> bool {
+    /// Tries to make room for a pod by evicting others from one node.
+    fn make_room_on(&mut self, node: u32, pod: PodKey, scope: Scope, prospects: &mut Prospects) -> bool {
+        let Prospects { candidates, owes_step, .. } = prospects;
         let (own, request) = (self.entry(pod.job), self.request(pod));
         let (queue, state) = (own.queue, &self.cluster.nodes[node as usize]);
         let is_candidate = |other: &PodKey| {
@@ -339,6 +344,9 @@ impl Session<'_> {
             return false;
         }
 
+        if std::mem::take(owes_step) {
+            self.note_search(pod.job, scope);
+        }
         let (checkpoint, steps) = (self.cluster.checkpoint(), self.log.step_count(pod.job));
         self.note_node(pod, node, scope, verdict.victims.len());
         let mut victims = Heap::new(verdict.victims, &|one, other| self.victim_before(one, other, queue));

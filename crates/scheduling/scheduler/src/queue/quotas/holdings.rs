@@ -30,5 +30,5 @@ pub(super) fn statuses(scheduler: &QueueScheduler) -> Vec<(JobId, kueue::Status)
     if scheduler.kind() != Kind::Kueue {
         return Vec::new();
     }
-    scheduler.jobs().filter_map(|job| Some((job.id, job.kueue.status()?))).collect()
+    scheduler.served_jobs().filter_map(|job| Some((job.id, job.kueue.status()?))).collect()
 }

@@ -134,7 +134,7 @@ impl Quotas {
     }
 
     pub(crate) fn admissions(&self) -> impl Iterator<Item = (JobId, &Admission)> {
-        let jobs = self.scheduler().into_iter().flat_map(QueueScheduler::jobs);
+        let jobs = self.scheduler().into_iter().flat_map(QueueScheduler::served_jobs);
         let own = jobs.filter_map(|job| Some((job.id, job.admission.as_ref()?)));
         own.chain(self.restored.admissions.iter().map(|(job, admission)| (*job, admission)))
     }

@@ -16,7 +16,7 @@ const WHOLE: u32 = 1_000;
 
 /// The bindings of the scheduler's jobs that are on shared GPUs.
 pub(super) fn bindings(scheduler: &QueueScheduler) -> impl Iterator<Item = (JobId, Vec<Binding>)> {
-    let jobs = (scheduler.kind() == Kind::Kai).then(|| scheduler.jobs());
+    let jobs = (scheduler.kind() == Kind::Kai).then(|| scheduler.served_jobs());
     jobs.into_iter()
         .flatten()
         .filter(|job| is_on_shared_gpus(job))
