@@ -173,6 +173,44 @@ fn nothing_is_overcommitted() {
     assert!(evictions > 300, "only {evictions} evictions were tested");
 }
 
+/// A cycle passes over groups of alike jobs, whereas an explanation tries every job.
+#[test]
+fn long_queues_of_alike_jobs_are_served_as_explained() {
+    let mut evictions = 0;
+    for seed in 0..20 {
+        let random = &mut stream(seed, "long queues");
+        let objects = match seed % 2 {
+            0 => LEAVES.map(|name| queue(name, random.random_range(0..16))).into(),
+            _ => random_objects(random),
+        };
+        let (mut scheduler, mut draws) = (with_objects(objects, nodes(&[8; 4])).unwrap(), stream(1, "draws"));
+        for id in 0..90 {
+            let gpus: &[u64] = pick(random, &[&[1][..], &[2], &[4], &[8], &[8, 8]]);
+            scheduler.add_job(job(id, pick(random, &LEAVES), gpus), NOW).unwrap();
+            if id % 3 > 0 {
+                continue;
+            }
+            let running: Vec<_> =
+                scheduler.jobs().filter(|job| job.has_enough_pods()).map(|job| job.id).collect();
+            running.choose(random).into_iter().for_each(|&job| scheduler.remove_job(job, NOW));
+            let mut thorough = scheduler.explain_pending(NOW, &mut draws.clone());
+            for decision in checked_cycle(&mut scheduler, NOW, &mut draws) {
+                let Action::Evict(pods, _) = decision.action else { continue };
+                let steps = thorough.remove(&decision.job).unwrap_or_default();
+                for pod in pods {
+                    assert!(
+                        steps.iter().any(|step| (step.kind, step.job) == (StepKind::Evict, pod.job)),
+                        "{steps:?}"
+                    );
+                    scheduler.replace_pod(pod, NOW);
+                    evictions += 1;
+                }
+            }
+        }
+    }
+    assert!(evictions > 50, "only {evictions} evictions were tested");
+}
+
 /// Replaces one random part of a value.
 fn corrupt(value: &mut Value, random: &mut Stream) {
     let mut parts: Vec<&mut Value> = match value {

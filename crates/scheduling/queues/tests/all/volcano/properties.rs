@@ -10,7 +10,7 @@ use switchyard_model::{JobId, SimDuration, SimTime, Stream, stream};
 use switchyard_queues::volcano::NetworkTopology;
 use switchyard_queues::{Action, Job, Pod, PodKey, QueueScheduler, StepKind};
 
-use crate::volcano::{config, job, nodes, queue, settle, with_objects};
+use crate::volcano::{NOW, config, job, nodes, queue, settle, with_objects};
 
 const NODES: u32 = 4;
 const QUEUES: [&str; 3] = ["a", "b", "c"];
@@ -166,6 +166,36 @@ fn no_node_is_overcommitted_and_explaining_changes_nothing() {
         (starts, evictions) = (starts + counts.0, evictions + counts.1);
     }
     assert!(starts > 1000 && evictions > 100, "only {starts} starts and {evictions} evictions were tested");
+}
+
+/// A cycle passes over groups of alike jobs, whereas an explanation gives every job a turn.
+#[test]
+fn long_queues_of_alike_jobs_are_served_as_explained() {
+    let mut starts = 0;
+    for seed in 0..20 {
+        let (mut random, mut draws) = (stream(seed, "long queues"), stream(seed, "draws"));
+        let queues = QUEUES.map(|name| queue(name, json!({ "weight": random.random_range(1..4) })));
+        let mut scheduler = with_objects(queues.into(), NODES).unwrap();
+        for id in 0..90 {
+            let sizes: [&[u64]; 5] = [&[1], &[2], &[4], &[8], &[8, 8]];
+            let job = job(id, QUEUES.choose(&mut random).unwrap(), sizes.choose(&mut random).unwrap());
+            scheduler.add_job(job, NOW).unwrap();
+            if id % 3 > 0 {
+                continue;
+            }
+            let running: Vec<_> =
+                scheduler.jobs().filter(|job| job.has_enough_pods()).map(|job| job.id).collect();
+            running.choose(&mut random).into_iter().for_each(|&job| scheduler.remove_job(job, NOW));
+            let mut explained = scheduler.explain_pending(NOW, &mut draws.clone());
+            explained.retain(|_, steps| steps.iter().any(|step| step.kind == StepKind::Start));
+            let mut started = scheduler.cycle(NOW, &mut draws);
+            started.retain(|decision| matches!(decision.action, Action::Bind(_)));
+            started.sort_by_key(|decision| decision.job);
+            assert!(started.iter().map(|decision| &decision.job).eq(explained.keys()), "seed {seed}");
+            starts += started.len();
+        }
+    }
+    assert!(starts > 400, "only {starts} starts were tested");
 }
 
 /// Replaces a value somewhere in an object.
