@@ -6,11 +6,12 @@ import traceback
 from collections.abc import Callable
 from functools import partial
 
-from . import builds, cases, native, page, peers, table, web
+from . import builds, cases, everything, native, page, peers, table, web
 from .process import ROOT, Failed, Missing
 
 # Each section fills the part of the page that has its name.
 SECTIONS: dict[str, Callable[[], table.Table]] = {
+    "everything": everything.everything,
     "replay": partial(native.timed, cases.REPLAY),
     "growth": native.growth,
     "instructions": native.instruction_counts,

@@ -1,5 +1,6 @@
 """The sections that run other simulators and consensus systems next to ours."""
 
+import functools
 import json
 import os
 import re
@@ -35,10 +36,9 @@ def with_command(arguments: str) -> Cells:
     return [*time_and_memory(usage), f"{wait:,.1f}"]
 
 
-def with_python(arguments: str) -> Cells:
-    """The first word names a script in bench/peers, and the rest are its arguments."""
-    script, *words = arguments.split()
-    package = script if script in PACKAGES else "switchyard"
+@functools.cache
+def python_with(package: str) -> str:
+    """A Python that can import the package."""
     variable = f"{package.upper()}_PYTHON"
     python = os.environ.get(variable, sys.executable)
     try:
@@ -48,6 +48,13 @@ def with_python(arguments: str) -> Cells:
             f"{python} can't import {package}. Run {PACKAGES[package]} in a virtual environment, "
             f"and set {variable} to its python."
         ) from None
+    return python
+
+
+def with_python(arguments: str) -> Cells:
+    """The first word names a script in bench/peers, and the rest are its arguments."""
+    script, *words = arguments.split()
+    python = python_with(script if script in PACKAGES else "switchyard")
     usage = median_run([python, ROOT / f"bench/peers/run_{script}.py", *map(resolve, words)])
     wait = float(usage.output.split()[-1])
     return [*time_and_memory(usage), f"{wait:,.1f}"]

@@ -31,6 +31,10 @@ class Failed(Exception):
     """A program ended with an error."""
 
 
+class TooSlow(Failed):
+    """A program was stopped at its limit of CPU time."""
+
+
 @dataclass(frozen=True)
 class Usage:
     """What one run used, including the child processes that it waited for."""
@@ -45,8 +49,11 @@ def run(
     folder: Path = ROOT,
     variables: Mapping[str, str] | None = None,
     into: IO[bytes] | None = None,
+    limit_secs: int | None = None,
 ) -> Usage:
     """Runs a program to its end. Its output is returned, unless it goes `into` a file."""
+    if limit_secs:
+        words = ["sh", "-c", f'ulimit -t {limit_secs} && exec "$@"', "sh", *words]
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
         process = subprocess.Popen(
             words,
@@ -59,6 +66,8 @@ def run(
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
         text = read_back(output)
+        if limit_secs and -process.returncode in (signal.SIGKILL, signal.SIGXCPU):
+            raise TooSlow
         if process.returncode != 0:
             last_lines = (text + read_back(errors)).splitlines()[-20:]
             problem = f"`{shlex.join(map(str, words))}` exited with {process.returncode}."
@@ -102,11 +111,11 @@ def read_back(file: IO[bytes]) -> str:
     return file.read().decode(errors="replace")
 
 
-def median_run(words: Words) -> Usage:
+def median_run(words: Words, folder: Path = ROOT) -> Usage:
     """The run with the median CPU time, of an odd number. A long case runs only once."""
-    runs = [run(words)]
+    runs = [run(words, folder)]
     while len(runs) < MAX_RUNS and sum(one.cpu_secs for one in runs) < REPEAT_SECS:
-        runs += [run(words), run(words)]
+        runs += [run(words, folder), run(words, folder)]
     return sorted(runs, key=lambda one: one.cpu_secs)[len(runs) // 2]
 
 

@@ -27,6 +27,13 @@ def manifest() -> Path:
     return path
 
 
+def engine() -> Path:
+    """The JavaScript library. Its module `full` is also the one that the page's workers run."""
+    if not (SITE / "engine/full.js").exists():
+        raise Missing(f"{SITE} has no JavaScript library. Run `cargo xtask dist`.")
+    return SITE / "engine"
+
+
 def in_browser(tool: str, *arguments: str) -> str:
     """The output of a script in tests/browser/tools."""
     manifest()
