@@ -12,7 +12,8 @@ from .inputs import switchyard
 from .process import ROOT, Missing, TooSlow, median_run, run
 from .table import Table, missing, seconds
 
-JOBS, LIVE_JOBS = 10_000, 2_000
+# The slower kinds of work get fewer jobs.
+JOBS, FEW_JOBS, LIVE_JOBS = 10_000, 2_000, 1_000
 LIMIT_SECS = 10
 ROWS_ON_PAGE = 15
 # The most that each front end should take, as a multiple of the command's time.
@@ -50,7 +51,7 @@ class Case:
 PLAIN = "replay TRACE --policy easy-machine"
 COMPARE = "compare TRACE --policies fcfs,easy-machine"
 WHAT_IF = "compare TRACE --policy easy-machine --what-if policy=fcfs"
-SWEEP = "sweep --generate yard:20:1 --seeds 1..N"
+SWEEP = "sweep --generate yard:20:1 --policy easy --seeds 1..N"
 QUEUES = ["kueue", "volcano", "kai"]
 SHAPES = ["steady", "overload", "burst", "arrays", "users", "partitions", "chain"]
 SNAPSHOTS = {
@@ -65,10 +66,14 @@ COMMANDS = [
     *(
         Case(f"replay TRACE --policy {policy}", shape, size)
         for policy in ["easy-machine", "conservative-machine", "slurm", "kube-scheduler", *QUEUES]
-        for shape, size in [*((shape, JOBS) for shape in SHAPES), ("reservations", LIVE_JOBS)]
+        for shape, size in [*((shape, JOBS) for shape in SHAPES), ("reservations", FEW_JOBS)]
     ),
     *(
-        Case(f"run scenario.json --policy {policy}", shape, LIVE_JOBS)
+        Case(
+            f"run scenario.json --policy {policy}",
+            shape,
+            FEW_JOBS if shape == "burst" else LIVE_JOBS,
+        )
         for policy, chosen in [
             ("easy-machine", [*SHAPES, "reservations", "faults"]),
             ("slurm", ["burst", "users", "partitions"]),
@@ -91,7 +96,7 @@ COMMANDS = [
     *(Case("now snapshot.txt --json", shape, size) for shape, size in SNAPSHOTS.items()),
     Case("now snapshot.txt --job 100300", "pending jobs", 3_000),
     Case("explain 100300 snapshot.txt", "pending jobs", 3_000),
-    Case("now --backtest jobs.txt --moments 10", "history", LIVE_JOBS),
+    Case("now --backtest jobs.txt --moments 10", "history", FEW_JOBS),
     Case(f"{PLAIN} --curves out.png --gantt gantt.png"),
     Case(f"{PLAIN} --failure-rate 50 --checkpoint 30m"),
     Case(f"{PLAIN} --calibrate", "history"),
@@ -113,9 +118,10 @@ COMMANDS = [
     Case("incident check --only S01 --seeds N", "seeds", 10),
     Case("incident score --seeds N", "seeds", 10),
     Case("figure article.html -o out.png", "drawn jobs", 100),
+    Case("mcp", "tool calls", 100),
     *(
         Case(what, "")
-        for what in ["incident list", "incident show S01", "mcp", "policies", "completions bash"]
+        for what in ["incident list", "incident show S01", "policies", "completions bash"]
     ),
     Case("man pages", ""),
 ]
@@ -168,8 +174,9 @@ def command_time(what: str, shape: str, size: int) -> float:
     # The plain replay is in every ratio, so it is repeated.
     if what == PLAIN and shape == "steady":
         return median_run(words, folder).cpu_secs
+    stdin = folder / "stdin" if what == "mcp" else None
     try:
-        return run(words, folder, limit_secs=LIMIT_SECS).cpu_secs
+        return run(words, folder, limit_secs=LIMIT_SECS, stdin=stdin).cpu_secs
     except TooSlow:
         return math.inf
 

@@ -50,16 +50,21 @@ def run(
     variables: Mapping[str, str] | None = None,
     into: IO[bytes] | None = None,
     limit_secs: int | None = None,
+    stdin: Path | None = None,
 ) -> Usage:
     """Runs a program to its end. Its output is returned, unless it goes `into` a file."""
     if limit_secs:
         words = ["sh", "-c", f'ulimit -t {limit_secs} && exec "$@"', "sh", *words]
-    with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
+    with (
+        open(stdin or os.devnull, "rb") as source,
+        tempfile.TemporaryFile() as output,
+        tempfile.TemporaryFile() as errors,
+    ):
         process = subprocess.Popen(
             words,
             cwd=folder,
             env={**os.environ, **(variables or {})},
-            stdin=subprocess.DEVNULL,
+            stdin=source,
             stdout=into or output,
             stderr=errors,
         )

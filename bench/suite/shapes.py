@@ -160,6 +160,17 @@ def article(count: int) -> Files:
     return {"article.html": f'<switch-yard figure="gantt" nodes="8" jobs="{jobs}"></switch-yard>'}
 
 
+def tool_calls(count: int) -> Files:
+    client = {"name": "bench", "version": "1"}
+    hello = {"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": client}
+    calls = [("initialize", hello), *[("tools/call", {"name": "overview"})] * count]
+    messages = [
+        {"jsonrpc": "2.0", "id": number, "method": method, "params": parameters}
+        for number, (method, parameters) in enumerate(calls)
+    ]
+    return {"stdin": "".join(json.dumps(message) + "\n" for message in messages)}
+
+
 # The size of these is a number of jobs.
 TRACES: dict[str, Callable[[int], Files]] = {
     "steady": lambda count: trace(arrivals(count)),
@@ -185,6 +196,7 @@ OTHERS: dict[str, Callable[[int], Files]] = {
     "pods": pods,
     "submissions": submissions,
     "drawn jobs": article,
+    "tool calls": tool_calls,
     "seeds": lambda _: {},
     "": lambda _: {},
 }
