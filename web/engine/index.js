@@ -141,5 +141,10 @@ async function run(given, call, repeats = false) {
 /** @param {Record<string, unknown[]>} table @returns {any[]} */
 function rows(table) {
   const columns = Object.entries(table);
-  return (columns[0]?.[1] ?? []).map((_, row) => Object.fromEntries(columns.map(([name, values]) => [name, values[row]])));
+  // Copying an object that already has the keys is several times as fast as adding them to each row.
+  return (columns[0]?.[1] ?? []).map((_, index) => {
+    const row = /** @type {Record<string, unknown>} */ ({ ...table });
+    for (const [name, values] of columns) row[name] = values[index];
+    return row;
+  });
 }
