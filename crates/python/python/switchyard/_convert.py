@@ -120,8 +120,16 @@ def _plain(value: Any, keys: tuple[str, ...]) -> object:
     if isinstance(value, Mapping):
         return {str(key): _plain(item, (*keys, str(key))) for key, item in value.items()}
     if isinstance(value, list):
-        return [_plain(item, keys) for item in value]
+        return value if _is_plain(value) else [_plain(item, keys) for item in value]
     return _plain(_builtin(value, keys), keys)
+
+
+def _is_plain(column: list[Any]) -> bool:
+    """Whether no item needs converting. Checking is much faster than converting each one."""
+    types = set(map(type, column)) - {type(None)}
+    if types == {str}:
+        return "".join(filter(None, column)).isascii()
+    return all(map(math.isfinite, filter(None, column))) if types == {float} else types <= {int}
 
 
 def _builtin(value: Any, keys: tuple[str, ...]) -> object:
