@@ -62,7 +62,7 @@ await time({
   export: () => start('reader')({ Export: traceRun() }, 'jobs.txt'),
   baseline() {
     const acts = readScenario().interventions;
-    repeat(start('baseline'), { acts, at: acts.at(-1).at }, 'Done');
+    repeat(start('baseline'), { acts, at: Number.parseInt(acts.at(-1).at, 10) * 1e6 }, 'Done');
   },
   'survey two policies': () => repeat(start('survey'), { Pair: POLICIES }, 'is_done'),
   'survey the levers': () => repeat(start('survey'), { Levers: POLICIES[1] }, 'is_done'),

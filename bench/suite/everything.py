@@ -75,7 +75,7 @@ COMMANDS = [
             FEW_JOBS if shape == "burst" else LIVE_JOBS,
         )
         for policy, chosen in [
-            ("easy-machine", [*SHAPES, "reservations", "faults"]),
+            ("easy-machine", ["steady", "burst", "arrays", "chain", "reservations", "faults"]),
             ("slurm", ["burst", "users", "partitions"]),
             *((policy, ["burst", "faults"]) for policy in QUEUES),
         ]
