@@ -12,7 +12,7 @@ const SOFTWARE: [&str; 2] = ["Software", "Switchyard"];
 /// Renders a PNG at 2× scale, so that it is sharp in print and on high-DPI screens.
 #[cfg(feature = "png")]
 fn png(svg: &str) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
-    use resvg::tiny_skia::{Pixmap, PremultipliedColorU8, Transform};
+    use resvg::tiny_skia::{Pixmap, Transform};
     use resvg::usvg;
 
     const SCALE: u8 = 2;
@@ -28,14 +28,13 @@ fn png(svg: &str) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
     let mut pixels = pixels.ok_or("the chart is too large for PNG; use a .svg file name")?;
     let scale = Transform::from_scale(SCALE.into(), SCALE.into());
     resvg::render(&tree, scale, &mut pixels.as_mut());
-    let colors = pixels.pixels().iter().map(PremultipliedColorU8::demultiply);
-    let data: Vec<u8> =
-        colors.flat_map(|color| [color.red(), color.green(), color.blue(), color.alpha()]).collect();
     let mut bytes = Vec::new();
     let mut encoder = png::Encoder::new(&mut bytes, pixels.width(), pixels.height());
     encoder.set_color(png::ColorType::Rgba);
+    // Most rows of a chart repeat the one above, so trying every filter gains nothing.
+    encoder.set_filter(png::Filter::Up);
     encoder.add_text_chunk(SOFTWARE[0].to_owned(), SOFTWARE[1].to_owned())?;
-    encoder.write_header()?.write_image_data(&data)?;
+    encoder.write_header()?.write_image_data(&pixels.take_demultiplied())?;
     Ok(bytes)
 }
 
