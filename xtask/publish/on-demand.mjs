@@ -12,8 +12,8 @@ export const ON_DEMAND = {
   grading: 'switchyard_classroom::',
 };
 
-/** Without link-time optimization, the page also keeps the names of destructors, and of the functions that recognize a file. */
-const HARMLESS = /drop_in_place<[\w:<, ]+|topology_yaml::is_/g;
+/** Without link-time optimization, the page also keeps the names of the functions that recognize a file. */
+const HARMLESS = /topology_yaml::is_/g;
 
 /**
  * Returns a message for each problem.

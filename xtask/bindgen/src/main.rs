@@ -54,7 +54,7 @@ fn generate(arguments: &[&str]) -> Result<(), Box<dyn Error>> {
         }
     }
     let (module, folder) = module.zip(folder).ok_or(USAGE)?;
-    bindgen.input_path(module).typescript(false);
+    bindgen.input_path(module).typescript(false).demangle(false);
     let written = Path::new(folder).join(format!("{}_bg.wasm", bindgen.stem()?));
     let explain = |error| format!("{error:#}");
     bindgen.web(true).and_then(|bindgen| bindgen.generate(folder)).map_err(explain)?;

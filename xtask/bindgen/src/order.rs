@@ -17,8 +17,8 @@ use crate::functions::Functions;
 pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     let functions = Functions::of(module)?;
     let (mut keys, mut calls) = (Vec::new(), Vec::new());
-    for (position, (name, body)) in functions.defined().enumerate() {
-        let name = without_hash(name);
+    let paths: Vec<String> = functions.defined().map(|(symbol, _)| path_of(symbol)).collect();
+    for (position, (name, (_, body))) in paths.iter().zip(functions.defined()).enumerate() {
         let size_class = body.as_bytes().len().checked_ilog2();
         keys.push((family(name), size_class, shape(module, body)?, name, body.as_bytes(), position));
         calls.push(callees(body)?);
@@ -82,19 +82,27 @@ fn shape(module: &[u8], body: &FunctionBody<'_>) -> wasmparser::Result<(Vec<u8>,
     Ok((opcodes, bytes))
 }
 
-/// The name without the type that implements the trait, or that is dropped.
+/// The name without the type that implements the trait.
 fn family(name: &str) -> &str {
-    const DROP: &str = "core::ptr::drop_in_place";
-    match name.rsplit_once(" as ") {
-        _ if name.starts_with(DROP) => DROP,
-        Some((_, method)) if name.starts_with('<') => method,
-        _ => name,
-    }
+    name.rsplit_once(" as ").map_or(name, |(_, method)| method)
 }
 
-fn without_hash(name: &str) -> &str {
-    let is_hash = |hash: &str| hash.len() == 16 && hash.bytes().all(|digit| digit.is_ascii_hexdigit());
-    name.rsplit_once("::h").filter(|(_, hash)| is_hash(hash)).map_or(name, |(path, _)| path)
+/// The demangled name without generic arguments, which is the same for all copies of a function.
+fn path_of(symbol: &str) -> String {
+    let name = format!("{:#}", rustc_demangle::demangle(symbol)).replace("->", "").replace("::<", "<");
+    let (mut path, mut depth) = (String::new(), 0);
+    for letter in name.chars() {
+        match letter {
+            // Any other bracket starts a qualified path, as in `<Vec as Drop>::drop`.
+            '<' if depth > 0 || path.ends_with(|last: char| last.is_alphanumeric() || last == '_') => {
+                depth += 1
+            }
+            '>' if depth > 0 => depth -= 1,
+            _ if depth == 0 => path.push(letter),
+            _ => {}
+        }
+    }
+    path
 }
 
 struct Renumbering {
@@ -149,6 +157,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_copies_of_a_generic_function_have_one_path() {
+        assert_eq!(path_of("_RINvNtCs1_4core3ptr9drop_gluehE"), "core::ptr::drop_glue");
+        assert_eq!(
+            path_of("<Vec<fn() -> Box<u8>> as Extend<T>>::extend::<[u8; 2]>"),
+            "<Vec as Extend>::extend"
+        );
+    }
+
+    #[test]
     fn calls_and_exports_follow_the_functions_that_move() {
         let module: [&[u8]; 6] = [
             b"\0asm\x01\0\0\0",
@@ -156,7 +173,7 @@ mod tests {
             b"\x03\x03\x02\0\0",                         // two functions
             b"\x07\x05\x01\x01f\0\0",                    // of which the first is exported
             b"\x0a\x09\x02\x04\0\x10\x01\x0b\x02\0\x0b", // and calls the second
-            b"\0\x2a\x04name\x01\x23\x02\0\x1dswitchyard::h0123456789abcdef\x01\x01a",
+            b"\0\x1d\x04name\x01\x16\x02\0\x10switchyard::<u8>\x01\x01a",
         ];
         let sorted: [&[u8]; 4] = [
             &module[..3].concat(),
