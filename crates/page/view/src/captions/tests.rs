@@ -39,7 +39,13 @@ fn labels(caption: &Caption) -> Vec<&str> {
 
 fn press(world: &mut World, intent: &Intent) {
     let now = IntentContext { world, selection: &[] };
-    let Some(Action::Apply(commands)) = resolve(intent, &now).unwrap() else { unreachable!("{intent:?}") };
+    let commands = match resolve(intent, &now).unwrap().unwrap() {
+        Action::Apply(commands) => commands,
+        Action::ApplyAt(at, commands) => {
+            world.run_until(at, u64::MAX);
+            commands
+        }
+    };
     commands.into_iter().for_each(|command| world.apply(command).unwrap());
 }
 
@@ -152,11 +158,9 @@ fn an_outage_of_the_control_plane_shows_its_length_and_then_the_lost_work() {
     pass(&mut world, 1);
     press(&mut world, &repair.intent);
     pass(&mut world, 90);
-    let lost = format!("{:.1}", world.ledger().interrupted.as_hours_f64());
-    assert_eq!(
-        told(&world).body,
-        format!("That doesn't bring back the {lost} GPU-hours that 2 jobs lost. Node n1 is down.")
-    );
+    let repaired = told(&world);
+    insta::assert_snapshot!(repaired.body, @"That doesn't bring back the work that was lost. Node n1 is down.");
+    assert_eq!(repaired.cost.unwrap().value, format!("{:.1}", world.ledger().interrupted.as_hours_f64()));
 }
 
 #[test]
