@@ -19,7 +19,7 @@ table: switchyard.Table = {}
 
 
 def replay(trace: Any = "jobs.txt", **more: Any) -> switchyard.Replay:
-    return switchyard.replay(trace, policy="easy-machine", **(CLUSTER | more))
+    return switchyard.replay(trace, policy="easy-machine", **CLUSTER, **more)
 
 
 def compare() -> switchyard.Comparison:
@@ -66,7 +66,7 @@ CALLS: dict[str, Callable[[], object]] = {
     "export": lambda: replay().save_scenario("python.json"),
     "series": lambda: replay().series,
     "pickle": lambda: pickle.dumps(replay()),
-    "link": lambda: replay(site={"partitions": [{"name": "all"}]}).link(),
+    "link": lambda: replay().link(),
 }
 
 if __name__ == "__main__":

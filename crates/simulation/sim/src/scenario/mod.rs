@@ -319,8 +319,9 @@ impl Scenario {
         let reservations: Vec<&str> =
             site.reservations.iter().map(|reservation| &*reservation.name).collect();
         for (index, job) in self.workload.listed().iter().enumerate() {
+            let partition = job.partition.clone().filter(|_| !partitions.is_empty());
             let names = [
-                ("partition", &job.partition, &partitions),
+                ("partition", &partition, &partitions),
                 ("qos", &job.qos, &qos),
                 ("reservation", &job.reservation, &reservations),
             ];

@@ -29,6 +29,15 @@ fn read(file: &Value) -> Scenario {
 }
 
 #[test]
+fn a_job_can_name_any_partition_if_the_site_lists_none() {
+    let mut file = file();
+    file["site"]["partitions"] = json!([]);
+    let (mut world, _) = World::from_scenario(&read(&file), None).unwrap();
+    pass(&mut world, 100);
+    assert_eq!(world.counts().finished, 2);
+}
+
+#[test]
 fn the_run_starts_in_the_initial_state() {
     let (mut world, _) = World::from_scenario(&read(&file()), None).unwrap();
     assert_eq!((world.now(), world.environment().unix_start), (SimTime::from_secs(60), Some(1_767_225_600)));
