@@ -17,7 +17,7 @@
 //!   and doesn't affect answers.
 //! - **Nodes:** `--nodes`, or `--resize` if files describe the cluster. 1 to 2,048.
 //! - **GPU load:** `--load 95%gpu`. The GPU time that jobs request, as a share of what the cluster has: 10% to
-//!   150%. The default is 90%. In a link without `load`, it is 104%, or 95% for the training mix.
+//!   150%. The default is 90%. In a link without `load`, it is 104%, but 95% for the training mix and 96% for the level one.
 //! - **Run size, Run length:** `--run-nodes`, `--run-days`. The training run: up to all nodes, for up to 120 days.
 //! - **Write time, Restart time:** `--checkpoint-write`, `--restart`. The form starts with 1 min and 10 min. Both
 //!   are assumed.
