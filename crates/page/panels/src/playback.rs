@@ -105,7 +105,8 @@ impl Playback<'_> {
         };
         let button = text("button", "").set("aria-label", "Clock").set("title", about);
         let button = Menu::new(MenuId::Clock, "Clock").opened_by(self.ctx, button, || self.clock_items());
-        group("div.clock", [time, button]).set("data-rewound", self.is_rewound()).set("data-key", "clock")
+        let clock = group("div.clock", [time, button]).set("data-milliseconds", bar.clock.contains('.'));
+        clock.set("data-rewound", self.is_rewound()).set("data-key", "clock")
     }
 
     const fn is_rewound(&self) -> bool {
