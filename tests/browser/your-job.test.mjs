@@ -31,9 +31,9 @@ for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 
     await visit.untilCaption(/You set the load to 200%/);
     await visit.act('kill_node');
     await visit.act('kill_node');
-    if (viewport.width < 700) await visit.press(/^Your changes/);
+    if (viewport.width < 700) await visit.press(/^\d+ changes/);
     await visit.press('Repair all');
-    await visit.untilCaption(/You repaired 2 faults/);
+    await visit.untilCaption(/You repaired everything/);
     assert.doesNotMatch(await visit.text(), /Repair all/);
     assertNoErrors(visit);
   });
