@@ -86,7 +86,7 @@ pub(crate) fn compile_reporting(cargo: &mut Command, report: &dyn Fn(Event)) -> 
 /// erase sequence.
 fn send_lines(output: impl Read, lines: &Sender<String>) {
     let mut line = Vec::new();
-    for byte in BufReader::new(output).bytes().map_while(Result::ok).chain([b'\n']) {
+    for byte in BufReader::new(output).bytes().map_while(Result::ok).chain(*b"\n") {
         if matches!(byte, b'\r' | b'\n') {
             let _ = lines.send(String::from_utf8_lossy(&line).replace("\x1b[K", ""));
             line.clear();

@@ -38,7 +38,7 @@
 //! | Leaves out remedies, dropping the top-priority remedy last | "These changes were not tried" |
 
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_scheduler::{Discipline, StepwiseReplay, Throttle};
+use switchyard_scheduler::{Discipline, SlurmParams, StepwiseReplay, Throttle};
 
 use super::{ForecastError, LiveCluster};
 
@@ -160,7 +160,7 @@ impl Budget {
         discipline: &Discipline,
     ) -> Result<bool, ForecastError> {
         // Timers that resume stay on for one `bf_interval`, or a priority update could use up the allowance before the cycle.
-        if let Some(params) = discipline.slurm_params().filter(|params| params.has_backfill()) {
+        if let Some(params) = discipline.slurm_params().filter(SlurmParams::has_backfill) {
             let interval = SimDuration::from_micros(params.bf_interval as u64 * 1_000_000 - 1);
             replay.set_throttle(Throttle { timers_resume: SimTime::ZERO, ..self.throttle });
             if replay.advance(self.resumed + interval).map_err(ForecastError::of)? {

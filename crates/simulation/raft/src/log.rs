@@ -81,7 +81,6 @@ impl Log {
     }
 
     /// The entries from `first` up to and including `last`, as far as they exist.
-    #[must_use]
     pub fn entries(
         &self,
         first: Index,

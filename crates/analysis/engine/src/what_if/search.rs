@@ -313,7 +313,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         let is_better = !writes || mean_of(metric, &off) <= mean_of(metric, runs);
         without = (is_better && stopped(&off) == 0).then_some(off);
     }
-    let change = Change::Checkpoint(Some(*interval).filter(|_| without.is_none()));
+    let change = Change::Checkpoint(without.is_none().then_some(*interval));
     let runs = without.as_ref().unwrap_or(runs);
     let mut answer = of_change(study, &change, &study.cluster.changed(&change)?, [&baseline, runs]);
     if !unfinished.is_empty() {
@@ -365,7 +365,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             key: metric.key().to_owned(),
             metric,
             points: tried.iter().map(point).collect(),
-            chosen: Some(best).filter(|_| !is_refused && (!writes || without.is_none())),
+            chosen: (!is_refused && (!writes || without.is_none())).then_some(best),
             target: None,
         }),
         ..answer

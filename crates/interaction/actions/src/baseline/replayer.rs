@@ -156,7 +156,7 @@ impl Replayer {
                 match self.reach(&[&acts[..index], &acts[index + 1..]].concat(), since, *at) {
                     (behind, Progress::OutOfBudget) => return progress(behind.now()),
                     (without, _) => {
-                        effects.push(Effect::of(action, &Difference::of(&with, &without, action.at)))
+                        effects.push(Effect::of(action, &Difference::of(&with, &without, action.at)));
                     }
                 }
             }

@@ -138,7 +138,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
         LabelKind::Part | LabelKind::Rack | LabelKind::Head | LabelKind::Majority | LabelKind::Minority => {
             centered
         }
-        LabelKind::OnPart(_) => Some(centered).filter(|_| size.x <= 2.0 * label.room)?,
+        LabelKind::OnPart(_) => (size.x <= 2.0 * label.room).then_some(centered)?,
         LabelKind::Trouble(_) => {
             let size = Some(text.size() + vec2(24.0, 4.0)).filter(|size| size.x + 2.0 <= label.room)?;
             Align2::RIGHT_CENTER.anchor_size(at - vec2(2.0, 0.0), size)

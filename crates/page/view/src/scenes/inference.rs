@@ -83,7 +83,7 @@ impl Inference {
 
     /// The share of the day's demand that is served, and what that costs training, as soon as each is known.
     fn totals(&self, view: &InferenceView, service: &Service) -> [Option<String>; 2] {
-        let day = Some(&view.serving).filter(|_| view.missing.is_none());
+        let day = view.missing.is_none().then_some(&view.serving);
         let cost = if service.early.is_zero() { Some(0) } else { day.and_then(|day| self.cost(day)) };
         [day.map(|day| served(day.served_share())), cost.map(grouped)]
     }
@@ -210,7 +210,7 @@ impl SceneModel for Inference {
         if let Some(caption) = caption.as_mut().filter(|_| goal.is_none()) {
             caption.focus.notes = notes(world, status);
         }
-        let lead = self.lead(world, &view, service, Some(status).filter(|_| goal.is_none()));
+        let lead = self.lead(world, &view, service, goal.is_none().then_some(status));
         SceneView {
             name: run.heading(),
             caption,

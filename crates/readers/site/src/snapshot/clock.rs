@@ -34,7 +34,7 @@ pub(super) struct Clock {
 pub(super) fn stamp(record: &Record, key: &str) -> Result<Option<(u64, bool)>> {
     let text = record.get(key);
     if let Ok(secs) = text.parse::<u32>() {
-        return Ok(Some((secs.into(), false)).filter(|_| secs > 0));
+        return Ok((secs > 0).then_some((secs.into(), false)));
     }
     if matches!(text, "" | "UNLIMITED") {
         return Ok(None);

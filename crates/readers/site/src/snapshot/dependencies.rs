@@ -90,7 +90,7 @@ pub(super) fn resolve(
         let earlier =
             namesakes.entry((jobs[place].spec.user.clone(), row.record.get("JobName"))).or_default();
         let before = if text.contains("singleton") { std::mem::take(earlier) } else { Vec::new() };
-        earlier.extend(Some(place).filter(|_| !jobs[place].left_out));
+        earlier.extend((!jobs[place].left_out).then_some(place));
         let mut conditions = Vec::new();
         for item in text.split([',', '?']).filter(|item| !item.is_empty()) {
             let (item, status) = item.split_once('(').unwrap_or((item, ""));

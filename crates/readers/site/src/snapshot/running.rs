@@ -310,7 +310,7 @@ fn give_out(
                 let part = |share: &Share| {
                     let (balance, node) = (balances[share.node], &nodes[share.node]);
                     let left = usual_use(node).saturating_sub(node.capacity()[kind] - balance.free);
-                    let part = match balance.unexplained.or(Some(left).filter(|_| kind == CPUS)) {
+                    let part = match balance.unexplained.or((kind == CPUS).then_some(left)) {
                         Some(left) => left.div_ceil(balance.jobs_left.max(1)),
                         None if kind == GPUS && !likely_none => gpus_with(share.amounts[CPUS], node),
                         None if kind == MEMORY && takes_all_memory && node.allocates_memory => balance.free,

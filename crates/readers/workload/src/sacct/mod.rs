@@ -126,7 +126,7 @@ fn open(
     while let Some((number, line)) = source.next_line()? {
         if number >= first_line && !line.trim().is_empty() {
             let (columns, header) = Columns::of(&file, line, named, separator, options.keep_running)?;
-            let mut records = Records::beginning_with(Some((number, line)).filter(|_| !header), &columns);
+            let mut records = Records::beginning_with((!header).then_some((number, line)), &columns);
             if header {
                 line.clone_into(&mut records.header);
             }

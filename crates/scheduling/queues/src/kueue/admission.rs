@@ -198,7 +198,7 @@ impl Kueue {
         plan.victims
             .retain(|(victim, _)| self.admitted.get(*victim).is_some_and(|holder| !holder.is_evicted()));
         for (position, &(victim, cause)) in plan.victims.iter().enumerate() {
-            plan.notes.flush(id, Some(victim).filter(|_| position + 1 < plan.victims.len()), log);
+            plan.notes.flush(id, (position + 1 < plan.victims.len()).then_some(victim), log);
             log.decide(id, Action::Evict(self.evict(victim, cluster, now), cause));
         }
         !plan.victims.is_empty()

@@ -101,7 +101,7 @@ impl CapTable {
         for (holder, name, limits) in index.holders(site, spec, partition) {
             let further = index.by_holder.get(&name).into_iter().flatten().cloned();
             for (key, most) in limits.into_iter().flat_map(keyed).chain(further) {
-                let most = Some(most).filter(|_| !set_by_qos.contains(&key));
+                let most = (!set_by_qos.contains(&key)).then_some(most);
                 if index.site.quotas.is_some() && matches!(holder, Holder::Qos(_)) {
                     set_by_qos.push(key.clone());
                 }

@@ -196,8 +196,8 @@ impl Network {
     ) -> Result<(), &'static str> {
         let mut changed = self.all_conditions.clone();
         let mut places = BTreeMap::new();
-        for place in 0..self.all_conditions.len() {
-            let conditions = self.all_conditions[place].with(set);
+        for (place, conditions) in self.all_conditions.iter().enumerate() {
+            let conditions = conditions.with(set);
             conditions.problem().map_or(Ok(()), Err)?;
             let known = changed.iter().position(|known| *known == conditions);
             places.insert(place as u16, known.unwrap_or(changed.len()) as u16);

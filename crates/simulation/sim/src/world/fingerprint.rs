@@ -37,8 +37,8 @@ pub(super) fn fingerprint(at: SimTime, scheduled: &ScheduledEvent, net: &Network
     };
     let mut bytes = [0; 40];
     let words = [at.as_micros(), kind, a, b, c];
-    for (place, word) in bytes.chunks_exact_mut(8).zip(words) {
-        place.copy_from_slice(&word.to_le_bytes());
+    for (place, word) in bytes.as_chunks_mut().0.iter_mut().zip(words) {
+        *place = word.to_le_bytes();
     }
     bytes
 }

@@ -27,7 +27,7 @@ pub(super) fn draw(canvas: &mut Canvas, view: &SweepChart) {
         };
         canvas.text(title, Align::Left, &point.label, Color::Ink);
         canvas.note(detail, Align::Left, &result.text);
-        for series in 0..sweep.series.len() {
+        for (series, &value) in result.values.iter().enumerate() {
             let mut cell = row.take_left(width);
             // The number follows its bar, or goes below it in a narrow column.
             let is_beside = !canvas.is_narrow() || !is_tall;
@@ -37,7 +37,7 @@ pub(super) fn draw(canvas: &mut Canvas, view: &SweepChart) {
             let thickness = (0.6 * height).min(if is_beside { 30.0 } else { 16.0 });
             let bar = room.limit_height(thickness).take_left(length);
             Bar::new(bar, series_color(view, series), BarStyle::Solid).draw(canvas, "bar");
-            canvas.text(cell, Align::Left, &sweep.words(result.values[series]), Color::Ink);
+            canvas.text(cell, Align::Left, &sweep.words(value), Color::Ink);
         }
     }
 }

@@ -152,7 +152,7 @@ impl Notation {
     pub(super) fn duration(&self, text: &str, column: &Column, tell: Tell<'_>) -> Value {
         if let Some(number) = self.number(text, column, tell)? {
             return Ok(match column.unit {
-                _ if number < 0.0 => Some(number).filter(|_| self.dialect != Dialect::Slurm),
+                _ if number < 0.0 => (self.dialect != Dialect::Slurm).then_some(number),
                 Unit::Seconds(secs) if secs >= DAY => Some(libm::round(number * secs)),
                 Unit::Seconds(secs) => Some(number * secs),
                 // Slurm counts limits in minutes, and other programs make seconds of them.
@@ -222,7 +222,7 @@ impl Notation {
     fn numbered_moment(&self, number: f64, column: &Column, tell: Tell<'_>) -> Value {
         let is_slurm = self.dialect == Dialect::Slurm;
         if number <= 0.0 && !(number >= 0.0 && column.role == Role::Submit && column.has_dates) {
-            return Ok(Some(number).filter(|_| !is_slurm));
+            return Ok((!is_slurm).then_some(number));
         }
         if let Unit::Seconds(secs) = column.unit {
             return Ok(Some(number * secs));

@@ -144,8 +144,7 @@ impl Settings {
         let mut settings = Settings {
             strategies: read_strategies(&section("fairSharing")?)?,
             // A v1beta1 file most likely belongs to a release before 0.19, in which the timeout was off by default.
-            pods_ready: Some(PodsReady::read(&waiting, is_v1beta1)?)
-                .filter(|_| !is_v1beta1 || waiting.is_set()),
+            pods_ready: (!is_v1beta1 || waiting.is_set()).then_some(PodsReady::read(&waiting, is_v1beta1)?),
             excluded: Vec::new(),
             ignores_undeclared: config.get("resources.quotaCheckStrategy").choice(&strategies)? == Some(true),
             transformations: Vec::new(),

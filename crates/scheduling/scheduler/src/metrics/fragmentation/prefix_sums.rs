@@ -20,7 +20,7 @@ impl PrefixSums {
         while place > 0 {
             let Some(sum) = self.sums.get_mut(place as usize - 1) else { return };
             *sum = if has { *sum + u64::from(amount) } else { sum.saturating_sub(u64::from(amount)) };
-            place += place & place.wrapping_neg();
+            place += place.isolate_lowest_one();
         }
     }
 

@@ -261,7 +261,7 @@ fn lowered_limit(
         });
     let next = promises.map(|promise| promise.from).chain(windows).filter(|at| *at > pass.now).min()?;
     let minutes = next.since(pass.now).as_micros() / MINUTE.as_micros();
-    Some(MINUTE.saturating_mul(minutes).max(least)).filter(|_| next < pass.now + job.spec.limit)
+    (next < pass.now + job.spec.limit).then_some(MINUTE.saturating_mul(minutes).max(least))
 }
 
 fn reserve(
