@@ -81,7 +81,7 @@ impl Overlay {
             let galley = painter.layout_no_wrap(text.clone(), strong_font(*size), color);
             let rect = Rect::from_center_size(pos2(at.x, at.y), galley.size());
             let letters = rect.shrink2(vec2(0.5, 0.22 * rect.height()));
-            if self.has_room(letters) {
+            if self.has_room(letters) && rect.bottom() <= self.above_timeline() {
                 // Only words need translating, and painting costs less.
                 if text.chars().filter(char::is_ascii_lowercase).count() > 2 {
                     label_scene(
@@ -96,6 +96,11 @@ impl Overlay {
                 self.inscribed.push(text.clone());
             }
         }
+    }
+
+    /// The lowest that text may be. On a narrow page, the timeline is further down, beside the clock.
+    fn above_timeline(&self) -> f32 {
+        self.free.bottom() - if self.painter.ctx().content_rect().width() < 600.0 { 0.0 } else { 10.0 }
     }
 }
 
@@ -144,13 +149,11 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
             Align2::RIGHT_CENTER.anchor_size(at - vec2(2.0, 0.0), size)
         }
     };
-    // The queue's labels are close to the bottom edge and the timeline, so they may move up a little.
-    // On a narrow page, the timeline is further down, beside the clock.
-    let margin = if painter.ctx().content_rect().width() < 600.0 { 0.0 } else { 10.0 };
+    // The queue's labels are close to the timeline, so they may move up a little.
     let lifts = 0..=14_u8;
     let rect = lifts
         .map(|step| rect.translate(vec2(0.0, -2.0 * f32::from(step))))
-        .find(|rect| rect.bottom() <= free.bottom() - margin)?;
+        .find(|rect| rect.bottom() <= overlay.above_timeline())?;
     // These belong on or right next to their subjects.
     let is_attached = matches!(
         kind,
