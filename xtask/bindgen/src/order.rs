@@ -95,7 +95,7 @@ fn path_of(symbol: &str) -> String {
         match letter {
             // Any other bracket starts a qualified path, as in `<Vec as Drop>::drop`.
             '<' if depth > 0 || path.ends_with(|last: char| last.is_alphanumeric() || last == '_') => {
-                depth += 1
+                depth += 1;
             }
             '>' if depth > 0 => depth -= 1,
             _ if depth == 0 => path.push(letter),
