@@ -1,6 +1,6 @@
 // Adapts schedulers that are written in JavaScript to the engine, which passes jobs and nodes as JSON.
 
-import { toJob } from './columns.js';
+import { toJob } from './views.js';
 import { deepCopy } from './copy.js';
 import { rejectMistakes } from './mistakes.js';
 
