@@ -169,7 +169,7 @@ impl<A: Amount> Profile<A> {
     ) -> Option<SimTime> {
         let mut steps = self.steps.get(self.index(from)..)?.iter().peekable();
         loop {
-            let first = steps.find(|step| step.free.covers(need))?;
+            let first = steps.find(|step| step.at >= before || step.free.covers(need))?;
             let start = first.at.max(from);
             if start >= before {
                 return None;

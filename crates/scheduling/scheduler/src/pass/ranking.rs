@@ -312,6 +312,11 @@ impl Ranking {
         }
     }
 
+    pub(crate) fn batch_of(&self, key: Key) -> Option<Batch> {
+        let block = self.blocks.get(self.blocks.partition_point(|block| block.last() < Some(key)))?;
+        block.entries[block.entries.binary_search_by_key(&key, |entry| entry.key).ok()?].batch
+    }
+
     /// All jobs in order.
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.blocks.iter().flat_map(|block| &block.entries)

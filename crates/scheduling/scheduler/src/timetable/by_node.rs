@@ -1,6 +1,7 @@
 //! Capacity over time on each node, for jobs that can't be planned by totals.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::Arc;
 
 use switchyard_model::{DomainSpan, Fleet, GpuSet, NodeId, Resources, SimTime};
@@ -92,16 +93,24 @@ impl ByNode {
         without(capacity, self.broken.get(&node).copied().unwrap_or_default())
     }
 
-    /// The end of the last advance reservation that closes this node to the job between `from` and `to`.
-    pub(super) fn kept_until(
+    /// The earliest start in `starts` at which `node` has `need` free for the job, and no advance reservation closes it.
+    /// `own` is as in [`Profile::earliest`].
+    pub(crate) fn earliest_on(
         &self,
-        job: &Pending,
         node: NodeId,
-        from: SimTime,
-        to: SimTime,
+        (job, need): (&Pending, &Resources),
+        starts: Range<SimTime>,
+        own: SimTime,
     ) -> Option<SimTime> {
-        let others = self.kept.on(node, job.reservation(), from);
-        others.take_while(|kept| kept.start < to).map(|kept| kept.end).max()
+        let (profile, length) = (self.node(node)?, planned_length(job.spec.limit));
+        let mut from = starts.start;
+        loop {
+            let at = profile.earliest(need, length, from, starts.end, own)?;
+            (from, _) = self.kept.gap(node, job.reservation(), at, length);
+            if from == at {
+                return Some(at);
+            }
+        }
     }
 
     /// The lowest-numbered nodes that are free over the whole slot, at the earliest moment at which there are enough.

@@ -38,12 +38,12 @@ impl<'a> Search<'a> {
     /// The earliest slot for a single-node or single-task job, found by checking each node against the best time so far.
     pub(super) fn earliest_of_one(&self, from: SimTime, before: SimTime) -> Option<Slot> {
         let mut best: Option<(SimTime, NodeId)> = None;
-        for (node, profile) in self.nodes() {
+        for (node, _) in self.nodes() {
             let before = best.map_or(before, |(at, _)| at);
             if before <= from {
                 break;
             }
-            if let Some(at) = self.ready_at(node, profile, from, before) {
+            if let Some(at) = self.ready_at(node, from, before) {
                 best = Some((at, node));
             }
         }
@@ -94,7 +94,7 @@ impl<'a> Search<'a> {
         let known = self.ready_of(node);
         // Zero also means "not computed yet", which matters for a search that starts at time zero.
         let ready = match known < at || known == SimTime::ZERO {
-            true => self.ready_at(node, profile, at, SimTime::MAX).unwrap_or(SimTime::MAX),
+            true => self.ready_at(node, at, SimTime::MAX).unwrap_or(SimTime::MAX),
             false => known,
         };
         if let Some(known) = self.ready.get_mut(node.index()) {
@@ -107,21 +107,8 @@ impl<'a> Search<'a> {
     }
 
     /// The earliest start in [from, before) at which `node` fits one of the job's tasks or its per-node request.
-    fn ready_at(
-        &self,
-        node: NodeId,
-        profile: &Profile,
-        mut from: SimTime,
-        before: SimTime,
-    ) -> Option<SimTime> {
-        let need = self.given(node, 1);
-        loop {
-            let at = profile.earliest(&need, self.length, from, before, SimTime::MAX)?;
-            match self.table.kept_until(self.job, node, at, at + self.length) {
-                Some(end) => from = end,
-                None => return Some(at),
-            }
-        }
+    fn ready_at(&self, node: NodeId, from: SimTime, before: SimTime) -> Option<SimTime> {
+        self.table.earliest_on(node, (self.job, &self.given(node, 1)), from..before, SimTime::MAX)
     }
 
     /// How many of the job's nodes or tasks fit in the node's `free` resources.

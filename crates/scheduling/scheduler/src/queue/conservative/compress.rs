@@ -11,6 +11,8 @@ use crate::timetable::{ByNode, Slot, SlotRequest, Timetable};
 
 /// The number of reservations from which gaps are tracked. With fewer, searching the whole timetable is cheaper.
 const LONG_QUEUE: usize = if cfg!(test) { 4 } else { 32 };
+/// The largest cluster on which a debug build checks each move.
+const CHECKED_NODES: usize = 16;
 
 impl Conservative {
     /// Walks the queue: each job is taken out and put back at its earliest slot, on the lowest-numbered nodes.
@@ -36,6 +38,7 @@ impl Conservative {
                 booking.slot = slot;
                 self.table.take(booking.slot.at, booking.until(), &booking.who.claim(&booking.slot));
             }
+            debug_assert!(!has_missed_a_slot(booking, &self.table, pass), "{booking:?} could start earlier");
             booking.seen = Some(self.freed_capacity.next());
         }
         self.freed_capacity.forget_before(begin);
@@ -110,6 +113,18 @@ fn better_on_nodes(
     slot.filter(|slot| *slot != booking.slot)
 }
 
+/// Checks the shortcut of [`better_on_nodes`] against a full search, on clusters where that is quick.
+fn has_missed_a_slot(booking: &Booking, table: &Timetable, pass: &Pass<'_>) -> bool {
+    let is_quick = table.nodes().is_some_and(|nodes| nodes.len() <= CHECKED_NODES);
+    let Some(job) = pass.job(booking.who.key).filter(|job| is_quick && can_be_seen(job)) else {
+        return false;
+    };
+    let (at, claim) = (booking.slot.at, booking.who.claim(&booking.slot));
+    let mut table = table.clone();
+    table.give(at, booking.until(), &claim);
+    table.earliest(&SlotRequest { job, from: pass.now, before: at }).is_some()
+}
+
 /// Whether freed node capacity is enough to tell if a job can move. It isn't for jobs that need licenses or
 /// one NVSwitch domain.
 fn can_be_seen(job: &Pending) -> bool {
@@ -133,13 +148,14 @@ impl Look<'_> {
     fn earlier(&self, piece: &Piece) -> Option<SimTime> {
         let old = self.booking.slot.at;
         let before = old.min(piece.until);
-        if before <= self.now || !self.job.machines.contains(piece.node) {
+        // A slot that ends before the piece begins doesn't use it.
+        let from = self.now.max(piece.from - self.booking.who.length());
+        if before <= from || !self.job.machines.contains(piece.node) {
             return None;
         }
         let own = if self.own(piece.node) { old } else { SimTime::MAX };
         let (_, each) = self.booking.who.request.shape.parts();
-        let length = self.booking.who.length();
-        self.nodes.node(piece.node)?.earliest(each, length, self.now, before, own)
+        self.nodes.earliest_on(piece.node, (self.job, each), from..before, own)
     }
 
     /// Whether the job might use more of the node freed in `piece` at its current start time. Higher-numbered nodes never help.

@@ -184,7 +184,7 @@ impl Conservative {
     /// Adds a job to the list of jobs without a reservation, unless it can never fit the cluster.
     fn wait(&mut self, key: Key, pass: &Pass<'_>) {
         let Some(job) = pass.job(key).filter(|job| job.request.fits_fleet()) else { return };
-        let who = Waiter::new(key, job, pass.cluster);
+        let who = Waiter { batch: pass.ranking.batch_of(key), ..Waiter::new(key, job, pass.cluster) };
         if pass.ranking.is_blocked(job) {
             self.blocked.insert((who.fluid, key.job));
         } else {
@@ -199,32 +199,42 @@ impl Conservative {
 
     /// Books the new and newly eligible jobs in queue order, without moving any reservation.
     fn book_all(&mut self, pass: &mut Pass<'_>) {
+        // An array task that is left without a slot changes nothing, so the identical ones behind it won't get one either.
+        let mut failed = None;
         for waiter in std::mem::take(&mut self.aside) {
+            let (job, batch) = (waiter.key.job, waiter.batch);
+            if batch.is_some() && batch == failed {
+                debug_assert!(self.find_slot(&waiter, pass).is_none());
+                self.aside.push(waiter);
+                continue;
+            }
             self.booking(waiter, pass);
+            let has_failed = self.aside.last().is_some_and(|last| last.key.job == job);
+            failed = batch.filter(|_| has_failed && !self.refused.contains(&job));
         }
     }
 
     /// Reserves the earliest remaining slot for a job. An ineligible job, or one that finds no slot, goes to `aside`.
     fn booking(&mut self, who: Waiter, pass: &mut Pass<'_>) {
-        let Some(job) = pass.job(who.key) else { return };
-        let until = self.may_be_planned_until(job, pass).filter(|_| !self.refused.contains(&who.key.job));
-        let eligible = until.is_some();
-        if eligible && !who.fluid && !self.table.is_by_node() {
-            self.name_nodes(pass);
-        }
-        let slot_request = SlotRequest { job, from: pass.now, before: until.unwrap_or(SimTime::MAX) };
-        let slot = || {
-            let by_rule = job.wants_one_domain() || self.places_by_rule(pass);
-            let now = if by_rule { at_once(job, &self.table, pass) } else { None };
-            now.or_else(|| self.table.earliest(&slot_request))
-        };
-        match eligible.then(slot).flatten() {
+        match self.find_slot(&who, pass) {
             Some(slot) => {
                 let seen = Some(self.freed_capacity.next());
                 self.book(Booking { who, slot, seen });
             }
-            None => self.aside.push(who),
+            None if pass.job(who.key).is_some() => self.aside.push(who),
+            None => {}
         }
+    }
+
+    fn find_slot(&mut self, who: &Waiter, pass: &mut Pass<'_>) -> Option<Slot> {
+        let job = pass.job(who.key)?;
+        let before = self.may_be_planned_until(job, pass).filter(|_| !self.refused.contains(&who.key.job))?;
+        if !who.fluid && !self.table.is_by_node() {
+            self.name_nodes(pass);
+        }
+        let by_rule = job.wants_one_domain() || self.places_by_rule(pass);
+        let now = if by_rule { at_once(job, &self.table, pass) } else { None };
+        now.or_else(|| self.table.earliest(&SlotRequest { job, from: pass.now, before }))
     }
 
     /// The time before which the job's reservation must begin, or `None` if it can't have one. If
@@ -325,7 +335,8 @@ impl Conservative {
 
     /// When the next reservation begins, or the next job becomes eligible.
     pub(crate) fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
-        let aside = self.aside.iter().filter_map(|who| cluster.pending_at(who.key.submitted, who.key.job));
+        let batches = self.aside.chunk_by(|one, next| one.batch.is_some() && one.batch == next.batch);
+        let aside = batches.filter_map(|alike| cluster.pending_at(alike[0].key.submitted, alike[0].key.job));
         let eligible = aside.map(|job| job.not_before).filter(|time| *time > now).min();
         let begins = self.reserved.next_begin().filter(|time| *time > now);
         [eligible, begins].into_iter().flatten().min()

@@ -27,7 +27,7 @@ impl Conservative {
                 // A job whose time limit was raised loses its reservation, which could otherwise overlap those of other jobs.
                 Some((booking, job)) if planned_length(job.spec.limit) <= booking.who.length() => {
                     kept.push(Booking {
-                        who: Waiter { key, limit: job.spec.limit, ..booking.who },
+                        who: Waiter { key, limit: job.spec.limit, batch: None, ..booking.who },
                         ..booking
                     });
                 }

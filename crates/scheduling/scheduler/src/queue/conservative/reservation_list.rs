@@ -7,6 +7,7 @@ use switchyard_model::{JobId, SimDuration, SimTime};
 
 use crate::cluster::Rules;
 use crate::consumables::LicenseNeed;
+use crate::pass::batch::Batch;
 use crate::pass::ranking::{Key, Ranking};
 use crate::request::Request;
 use crate::timetable::{Claim, Slot, needs_only_total_capacity, planned_length};
@@ -21,6 +22,8 @@ pub(super) struct Waiter {
     /// Whether the job can use free resources on any node, so that cluster totals are enough to plan it.
     pub(super) fluid: bool,
     pub(super) rules: Option<Arc<Rules>>,
+    /// The identical array tasks that the job belongs to, if that is known.
+    pub(super) batch: Option<Batch>,
     /// A search hint: how many steps of the free capacity profile preceded the job's slot when it last tried to move earlier.
     pub(super) steps_before: usize,
 }
@@ -33,6 +36,7 @@ impl Waiter {
             limit: job.spec.limit,
             fluid: needs_only_total_capacity(job, cluster),
             rules: job.rules.clone(),
+            batch: None,
             steps_before: 0,
         }
     }
