@@ -112,6 +112,8 @@ impl Key {
 pub(crate) struct Entry {
     pub(crate) key: Key,
     pub(crate) total: Resources,
+    /// The GPUs that the job needs together on one node.
+    gpus_per_node: u32,
     class: u8,
     partition: u32,
     /// The ID of the job's array, if the job is an array task.
@@ -135,6 +137,7 @@ impl Entry {
         Entry {
             batch,
             gate,
+            gpus_per_node: job.request.shape.parts().1.gpus,
             nice: job.spec.terms.nice,
             partition: Partitions::of_site(cluster.site()).of(&job.spec) as u32,
             array: job.spec.terms.array.map(|task| task.array),
@@ -156,6 +159,7 @@ impl Entry {
         Entry {
             key,
             total,
+            gpus_per_node: 0,
             class: Unit::of(&total).class(&total, fleet) as u8,
             partition: 0,
             array: None,
@@ -172,6 +176,8 @@ impl Entry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct StartFilter {
     pub(crate) free: Resources,
+    /// The most GPUs that are free on one node.
+    pub(crate) gpus_per_node: u32,
     pub(crate) left: SimDuration,
     pub(crate) spare: Resources,
     pub(crate) fleet: Resources,
@@ -179,7 +185,9 @@ pub(crate) struct StartFilter {
 
 impl StartFilter {
     fn lets(&self, entry: &Entry) -> bool {
-        self.free.covers(&entry.total) && (entry.limit <= self.left || self.spare.covers(&entry.total))
+        entry.gpus_per_node <= self.gpus_per_node
+            && self.free.covers(&entry.total)
+            && (entry.limit <= self.left || self.spare.covers(&entry.total))
     }
 
     /// The largest size classes that fit the free and the spare capacity, for CPUs and for GPUs.
@@ -195,6 +203,8 @@ struct Block {
     entries: Vec<Entry>,
     /// For CPU jobs and for GPU jobs: the shortest time limit in each size class or any smaller one, or [`NO_JOB`].
     shortest: [[SimDuration; CLASSES]; 2],
+    /// The fewest GPUs that any of its jobs needs on one node.
+    gpus_per_node: u32,
     /// The batch of identical array tasks that all of the block's entries belong to, if there is one.
     batch: Option<Batch>,
     gates: GateCounts,
@@ -206,14 +216,16 @@ impl Block {
         let batch = first.filter(|_| entries.iter().all(|entry| entry.batch == first));
         let mut gates = GateCounts::default();
         entries.iter().for_each(|entry| *gates.count_mut(entry.gate) += 1);
-        let mut block = Block { entries, batch, gates, shortest: [[NO_JOB; CLASSES]; 2] };
+        let mut block = Block { entries, batch, gates, gpus_per_node: 0, shortest: [[NO_JOB; CLASSES]; 2] };
         block.survey();
         block
     }
 
     fn survey(&mut self) {
         self.shortest = [[NO_JOB; CLASSES]; 2];
+        self.gpus_per_node = u32::MAX;
         for entry in &self.entries {
+            self.gpus_per_node = self.gpus_per_node.min(entry.gpus_per_node);
             let shortest = &mut self.shortest[Unit::of(&entry.total) as usize][usize::from(entry.class)];
             *shortest = entry.limit.min(LONGEST).min(*shortest);
         }
@@ -222,17 +234,26 @@ impl Block {
         }
     }
 
-    /// Updates `shortest` for an entry that has been added.
+    /// Updates the minimums for an entry that has been added.
     fn include(&mut self, entry: &Entry) {
+        self.gpus_per_node = self.gpus_per_node.min(entry.gpus_per_node);
         for shortest in &mut self.shortest[Unit::of(&entry.total) as usize][usize::from(entry.class)..] {
             *shortest = entry.limit.min(LONGEST).min(*shortest);
         }
     }
 
-    fn may_pass(&self, left: SimDuration, classes: &[(usize, usize); 2]) -> bool {
-        let mut units = self.shortest.iter().zip(classes);
-        units
-            .any(|(shortest, &(free, spare))| shortest[free] <= left.min(LONGEST) || shortest[spare] < NO_JOB)
+    /// Whether removing an entry may have raised one of the minimums.
+    fn is_minimum(&self, entry: &Entry) -> bool {
+        self.shortest[Unit::of(&entry.total) as usize][usize::from(entry.class)] == entry.limit.min(LONGEST)
+            || entry.gpus_per_node > 0 && entry.gpus_per_node == self.gpus_per_node
+    }
+
+    fn may_pass(&self, filter: &StartFilter, classes: &[(usize, usize); 2]) -> bool {
+        let (mut units, left) = (self.shortest.iter().zip(classes), filter.left);
+        self.gpus_per_node <= filter.gpus_per_node
+            && units.any(|(shortest, &(free, spare))| {
+                shortest[free] <= left.min(LONGEST) || shortest[spare] < NO_JOB
+            })
     }
 
     fn is_skipped(&self, skip: &Skip) -> bool {
@@ -292,9 +313,7 @@ impl Ranking {
         self.len -= 1;
         if block.entries.is_empty() {
             self.blocks.remove(place);
-        } else if block.shortest[Unit::of(&entry.total) as usize][usize::from(entry.class)]
-            == entry.limit.min(LONGEST)
-        {
+        } else if block.is_minimum(&entry) {
             block.survey();
         }
     }
@@ -369,7 +388,7 @@ impl Ranking {
         let first = self.blocks.partition_point(|block| block.last() <= after);
         let mut classes = start_filter.classes();
         for block in self.blocks.iter().skip(first) {
-            if !block.may_pass(start_filter.left, &classes) || block.is_skipped(skip) {
+            if !block.may_pass(&start_filter, &classes) || block.is_skipped(skip) {
                 continue;
             }
             for entry in &block.entries {
@@ -398,7 +417,8 @@ mod tests {
 
     fn entry(rank: u64, total: Resources, limit: u64) -> Entry {
         let key = Key { rank: Rank::new(1, rank as f64), submitted: SimTime::ZERO, job: JobId(rank) };
-        Entry::of(key, total, SimDuration::from_secs(limit), Handle::default(), &FLEET)
+        let entry = Entry::of(key, total, SimDuration::from_secs(limit), Handle::default(), &FLEET);
+        Entry { gpus_per_node: total.gpus % 9, ..entry }
     }
 
     fn amounts() -> impl Strategy<Value = Resources> {
@@ -423,6 +443,7 @@ mod tests {
         fn sifting_matches_sorting_and_filtering(
             rows in prop::collection::vec((0u64..2000, amounts(), 0u64..100, any::<bool>()), 0..600),
             free in amounts(), spare in amounts(), left in 0u64..100, after in prop::option::of(0u64..2000),
+            gpus_per_node in 0u32..=8,
         ) {
             let mut ranking = Ranking::default();
             let mut kept = std::collections::BTreeMap::new();
@@ -442,13 +463,13 @@ mod tests {
             prop_assert_eq!(ranking.len(), kept.len());
             let keys: Vec<u64> = ranking.keys().map(|key| key.job.0).collect();
             prop_assert_eq!(&keys, &kept.keys().copied().collect::<Vec<_>>());
-            let start_filter = StartFilter { free, left: SimDuration::from_secs(left), spare, fleet: FLEET };
+            let start_filter = StartFilter { free, gpus_per_node, left: SimDuration::from_secs(left), spare, fleet: FLEET };
             let mut seen = Vec::new();
             ranking.sift(after.map(|rank| entry(rank, Resources::default(), 0).key), &Skip::default(), start_filter, |entry| {
                 seen.push(entry.key.job.0);
                 Some(start_filter)
             });
-            let lets = |total: &Resources, limit: u64| free.covers(total) && (limit <= left || spare.covers(total));
+            let lets = |total: &Resources, limit: u64| total.gpus % 9 <= gpus_per_node && free.covers(total) && (limit <= left || spare.covers(total));
             let behind = kept.iter().filter(|(rank, _)| after.is_none_or(|after| **rank > after));
             let expected: Vec<u64> = behind.filter(|(_, (total, limit))| lets(total, *limit)).map(|(rank, _)| *rank).collect();
             prop_assert_eq!(seen, expected);

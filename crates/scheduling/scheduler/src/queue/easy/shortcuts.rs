@@ -134,6 +134,7 @@ impl EasyBackfill {
         let spare = constraint.spare(&free).unwrap_or(free);
         (!is_full(&free)).then(|| StartFilter {
             free,
+            gpus_per_node: pass.room.tree().most().gpus,
             left: constraint.shadow().since(pass.now),
             spare,
             fleet,
