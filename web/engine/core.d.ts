@@ -1,5 +1,7 @@
 // The exports of `crates/js`, for which wasm-bindgen writes core.js. They are internal.
 
+import type { Job, Node } from './api.js';
+
 export default function init(options: { module_or_path: Response | BufferSource }): Promise<unknown>;
 
 /** Strings are JSON, except for keys, paths and names. */
@@ -29,23 +31,35 @@ export class Cluster {
   free(): void;
 }
 
+export interface Builders {
+  /** `names` are the table's extra columns, and `hidden` are those that a scheduler may not read. */
+  forTable(names: string[], hidden: string[]): JobBuilder;
+  node(numbers: Float64Array): Node;
+}
+
+export interface JobBuilder {
+  /** `cells` has one value for each extra column, and then the job's ID in the table. */
+  job(numbers: Float64Array, team: string, user: string, qos: string, partition: string, cells: Job['columns'][string][]): Job;
+}
+
 export interface Functions {
+  builders: Builders;
   has(name: 'priority' | 'priorityIsFixed' | 'nodeScore' | 'schedule'): boolean;
   beginReplay(): void;
-  priority(job: string): Float64Array;
-  nodeScore(job: string, node: string): number;
+  priority(job: Job): number[];
+  nodeScore(job: Job, node: Node): number;
   schedule(cluster: ClusterView): void;
 }
 
 export class ClusterView {
-  pending(): string;
-  running(): string;
-  nodes(): string;
+  pending(): Job[];
+  running(): Job[];
+  nodes(): Node[];
   idle_gpus(): number;
   idle_cpus(): number;
   idle_memory_gib(): number;
   now_minutes(): number;
-  nodes_of(job: bigint): string;
+  nodes_of(job: bigint): Node[];
   fits(job: bigint, nodes?: Uint32Array): boolean;
   start(job: bigint, nodes?: Uint32Array): void;
   preempt(job: bigint): void;

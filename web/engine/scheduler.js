@@ -1,8 +1,8 @@
-// Adapts schedulers that are written in JavaScript to the engine, which passes jobs and nodes as JSON.
+// Adapts schedulers that are written in JavaScript to the engine.
 
-import { toJob } from './views.js';
 import { deepCopy } from './copy.js';
 import { rejectMistakes } from './mistakes.js';
+import * as builders from './views.js';
 
 /** @import { ClusterView, Job, Nodes, Priority, Scheduler } from './api.js' */
 /** @import * as Native from './core.js' */
@@ -50,12 +50,13 @@ export function adapt(given, exceptions, repeats) {
   }
   rejectMistakes(scheduler);
   return [scheduler.name || 'custom', {
+    builders,
     has: (name) => Boolean(scheduler[name]),
     beginReplay: () => exceptions.record(() => {
       if (repeats) scheduler = deepCopy(original);
     }),
-    priority: (job) => exceptions.record(() => numbers(scheduler.priority?.(toJob(JSON.parse(job))))),
-    nodeScore: (job, node) => exceptions.record(() => number('nodeScore', scheduler.nodeScore?.(toJob(JSON.parse(job)), JSON.parse(node)))),
+    priority: (job) => exceptions.record(() => numbers(scheduler.priority?.(job))),
+    nodeScore: (job, node) => exceptions.record(() => number('nodeScore', scheduler.nodeScore?.(job, node))),
     schedule: (cluster) => exceptions.record(() => {
       let hasReturned = false;
       const view = viewOf(() => {
@@ -84,8 +85,8 @@ function number(name, value) {
 
 /** @param {unknown} priority */
 function numbers(priority) {
-  const items = Array.isArray(priority) ? priority.map((item) => (typeof item === 'boolean' ? Number(item) : item)) : [priority];
-  return Float64Array.from(items, (item) => number('priority', item));
+  const items = Array.isArray(priority) ? Array.from(priority, (item) => (typeof item === 'boolean' ? Number(item) : item)) : [priority];
+  return items.map((item) => number('priority', item));
 }
 
 /** @param {Nodes | undefined} nodes */
@@ -107,14 +108,14 @@ function jobId(job) {
 /** @param {() => Native.ClusterView} cluster @returns {ClusterView} */
 function viewOf(cluster) {
   return {
-    get pending() { return JSON.parse(cluster().pending()).map(toJob); },
-    get running() { return JSON.parse(cluster().running()).map(toJob); },
-    get nodes() { return JSON.parse(cluster().nodes()); },
+    get pending() { return cluster().pending(); },
+    get running() { return cluster().running(); },
+    get nodes() { return cluster().nodes(); },
     get idle_gpus() { return cluster().idle_gpus(); },
     get idle_cpus() { return cluster().idle_cpus(); },
     get idle_memory_gib() { return cluster().idle_memory_gib(); },
     get now_minutes() { return cluster().now_minutes(); },
-    nodes_of: (job) => JSON.parse(cluster().nodes_of(jobId(job))),
+    nodes_of: (job) => cluster().nodes_of(jobId(job)),
     // `filter(cluster.fits)` and `forEach(cluster.start)` also pass an index and an array, which don't name nodes.
     fits: (job, nodes, ...more) => cluster().fits(jobId(job), more.length > 0 ? undefined : nodeIds(nodes)),
     start: (job, nodes, ...more) => cluster().start(jobId(job), more.length > 0 ? undefined : nodeIds(nodes)),

@@ -1,23 +1,59 @@
-// Gives a scheduler's jobs the extra columns of their table.
+// Builds the jobs and nodes that a scheduler sees. It may ask for millions, so the engine passes plain values instead of JSON.
 
 /** @import { Job } from './api.js' */
+/** @import * as Native from './core.js' */
 
 /** Names that the language and common tools look for on any object. */
 const PROBES = ['then', 'toJSON', 'constructor', 'inspect', 'href', 'nodeType'];
 
+/** @type {Native.Builders['node']} */
+export function node([id, rack, gpus, cpus, memory_gib, idle_gpus, idle_cpus, idle_memory_gib]) {
+  return { id, rack, gpus, cpus, memory_gib, idle_gpus, idle_cpus, idle_memory_gib };
+}
+
+/** @type {Native.Builders['forTable']} */
+export function forTable(names, hidden) {
+  const empty = Object.fromEntries(names.map((name) => [name, null]));
+  const prototype = names.length + hidden.length === 0 ? Object.prototype : missingColumns(names, hidden);
+  return {
+    job(numbers, team, user, qos, partition, cells) {
+      const columns = /** @type {Job['columns']} */ (/** @type {object} */ ({ __proto__: prototype, ...empty }));
+      for (const [index, name] of names.entries()) columns[name] = cells[index];
+      const job = {
+        id: numbers[0],
+        gpus: numbers[1],
+        cpus: numbers[2],
+        memory_gib: numbers[3],
+        nodes: numbers[4],
+        pending_minutes: numbers[5],
+        limit_minutes: numbers[6],
+        remaining_minutes: numbers[7],
+        attempt: numbers[8],
+        submit_minutes: numbers[9],
+        is_running: numbers[10] === 1,
+        running_minutes: numbers[11],
+        attained_minutes: numbers[12],
+        attained_gpu_minutes: numbers[13],
+        team,
+        user,
+        qos,
+        partition,
+        input_id: /** @type {number | string} */ (cells[names.length]),
+        columns,
+      };
+      return names.length === 0 ? job : { ...columns, ...job };
+    },
+  };
+}
+
 /**
- * Makes `job.name` stand for `job.columns.name`. Schedulers may test a job for a field that it lacks, so only `job.columns` throws
- * for a name that is hidden or unknown.
- * @param {Job & { hidden: string[] }} given
- * @returns {Job}
+ * The prototype of `job.columns`, which throws for a name that is hidden or unknown. The job itself doesn't, because
+ * schedulers may test it for a field that it lacks.
+ * @param {string[]} names
+ * @param {string[]} hidden
  */
-export function toJob({ hidden, ...job }) {
-  const { columns } = job;
-  const names = Object.keys(columns);
-  if (names.length + hidden.length === 0) return job;
-  Object.setPrototypeOf(job, { ...columns });
-  // Only a name that an object lacks reaches its prototype.
-  Object.setPrototypeOf(columns, new Proxy({}, {
+function missingColumns(names, hidden) {
+  return new Proxy({}, {
     get(plain, name) {
       if (typeof name === 'symbol' || name in plain || PROBES.includes(name)) return Reflect.get(plain, name);
       const start = `a job has no column "${name}"`;
@@ -27,6 +63,5 @@ export function toJob({ hidden, ...job }) {
       if (names.length === 0) return undefined;
       throw new TypeError(`${start}; its extra columns are ${names.join(', ')}`);
     },
-  }));
-  return job;
+  });
 }

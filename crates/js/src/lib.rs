@@ -12,6 +12,8 @@ mod figure;
 mod scheduler;
 #[cfg(feature = "library")]
 mod simulation;
+#[cfg(feature = "library")]
+mod views;
 #[cfg(feature = "readers")]
 mod worker;
 

@@ -1,18 +1,20 @@
-//! A custom scheduler whose functions are written in JavaScript. Jobs and nodes are passed as JSON.
+//! A custom scheduler whose functions are written in JavaScript.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use switchyard::{
-    ColumnValue, CustomError, CustomScheduler, Hooks, JobId, JobView, NodeId, NodeView, Value, json,
-};
+use switchyard::{CustomError, CustomScheduler, Hooks, JobId, JobView, NodeId, NodeView};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::simulation::with_kind;
+use crate::views::{Builders, Views};
 
 #[wasm_bindgen]
 extern "C" {
     /// The adapter of `web/engine/scheduler.js`.
     pub type Functions;
+
+    #[wasm_bindgen(method, getter)]
+    fn builders(this: &Functions) -> Builders;
 
     #[wasm_bindgen(method)]
     fn has(this: &Functions, name: &str) -> bool;
@@ -21,10 +23,10 @@ extern "C" {
     fn begin_replay(this: &Functions) -> Result<(), JsValue>;
 
     #[wasm_bindgen(method, catch)]
-    fn priority(this: &Functions, job: &str) -> Result<Vec<f64>, JsValue>;
+    fn priority(this: &Functions, job: JsValue) -> Result<Vec<f64>, JsValue>;
 
     #[wasm_bindgen(method, catch, js_name = nodeScore)]
-    fn node_score(this: &Functions, job: &str, node: &str) -> Result<f64, JsValue>;
+    fn node_score(this: &Functions, job: JsValue, node: JsValue) -> Result<f64, JsValue>;
 
     #[wasm_bindgen(method, catch)]
     fn schedule(this: &Functions, cluster: ClusterView) -> Result<(), JsValue>;
@@ -33,6 +35,7 @@ extern "C" {
 pub(crate) struct Scheduler {
     functions: Functions,
     hooks: Hooks,
+    views: Arc<Views>,
 }
 
 impl Scheduler {
@@ -43,7 +46,7 @@ impl Scheduler {
             node_score: functions.has("nodeScore"),
             schedule: functions.has("schedule"),
         };
-        Scheduler { functions, hooks }
+        Scheduler { views: Arc::new(Views::new(functions.builders())), functions, hooks }
     }
 }
 
@@ -57,15 +60,18 @@ impl CustomScheduler for Scheduler {
     }
 
     fn compound_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {
-        self.functions.priority(&job_json(job).to_string()).map_err(thrown)
+        self.functions.priority(self.views.job(job)).map_err(thrown)
     }
 
     fn node_score(&self, job: &JobView, node: &NodeView) -> Result<f64, CustomError> {
-        self.functions.node_score(&job_json(job).to_string(), &node_json(node).to_string()).map_err(thrown)
+        self.functions.node_score(self.views.job(job), self.views.node(node)).map_err(thrown)
     }
 
     fn schedule(&self, cluster: &mut switchyard::ClusterView) -> Result<(), CustomError> {
-        let lent = ClusterView(Arc::new(Mutex::new(std::mem::take(cluster))));
+        let lent = ClusterView {
+            cluster: Arc::new(Mutex::new(std::mem::take(cluster))),
+            views: Arc::clone(&self.views),
+        };
         let result = self.functions.schedule(lent.clone());
         *cluster = std::mem::take(&mut lent.get());
         result.map_err(thrown)
@@ -80,21 +86,24 @@ fn thrown(_: JsValue) -> CustomError {
 /// See [`switchyard::ClusterView`]. It is empty after the call of `schedule`.
 #[wasm_bindgen]
 #[derive(Clone)]
-pub struct ClusterView(Arc<Mutex<switchyard::ClusterView>>);
+pub struct ClusterView {
+    cluster: Arc<Mutex<switchyard::ClusterView>>,
+    views: Arc<Views>,
+}
 
 #[wasm_bindgen]
 #[allow(missing_docs, reason = "each method is that of the wrapped type")]
 impl ClusterView {
-    pub fn pending(&self) -> String {
-        self.get().pending().iter().map(job_json).collect::<Value>().to_string()
+    pub fn pending(&self) -> Vec<JsValue> {
+        self.get().pending().iter().map(|job| self.views.job(job)).collect()
     }
 
-    pub fn running(&self) -> String {
-        self.get().running().iter().map(job_json).collect::<Value>().to_string()
+    pub fn running(&self) -> Vec<JsValue> {
+        self.get().running().iter().map(|job| self.views.job(job)).collect()
     }
 
-    pub fn nodes(&self) -> String {
-        self.get().nodes().iter().map(node_json).collect::<Value>().to_string()
+    pub fn nodes(&self) -> Vec<JsValue> {
+        self.get().nodes().iter().map(|node| self.views.node(node)).collect()
     }
 
     pub fn idle_gpus(&self) -> u32 {
@@ -113,8 +122,8 @@ impl ClusterView {
         self.get().now_minutes()
     }
 
-    pub fn nodes_of(&self, job: u64) -> String {
-        self.get().nodes_of(JobId(job)).iter().map(node_json).collect::<Value>().to_string()
+    pub fn nodes_of(&self, job: u64) -> Vec<JsValue> {
+        self.get().nodes_of(JobId(job)).iter().map(|node| self.views.node(node)).collect()
     }
 
     pub fn fits(&self, job: u64, nodes: Option<Vec<u32>>) -> bool {
@@ -154,54 +163,6 @@ fn node_ids(nodes: Vec<u32>) -> Vec<NodeId> {
 
 impl ClusterView {
     fn get(&self) -> MutexGuard<'_, switchyard::ClusterView> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.cluster.lock().unwrap_or_else(PoisonError::into_inner)
     }
-}
-
-fn job_json(job: &JobView) -> Value {
-    json!({
-        "id": job.id.0,
-        "gpus": job.gpus,
-        "cpus": job.cpus,
-        "memory_gib": job.memory_gib,
-        "nodes": job.nodes,
-        "pending_minutes": job.pending_minutes,
-        "limit_minutes": job.limit_minutes,
-        "remaining_minutes": job.remaining_minutes,
-        "team": *job.team,
-        "user": *job.user,
-        "attempt": job.attempt,
-        "submit_minutes": job.submit_minutes,
-        "is_running": job.is_running,
-        "running_minutes": job.running_minutes,
-        "attained_minutes": job.attained_minutes,
-        "attained_gpu_minutes": job.attained_gpu_minutes,
-        "qos": *job.qos,
-        "partition": *job.partition,
-        "input_id": cell_json(job.input_id()),
-        "columns": job.columns.iter().map(|(name, cell)| (name, cell_json(cell))).collect::<Value>(),
-        "hidden": job.columns.hidden(),
-    })
-}
-
-fn cell_json(cell: ColumnValue<'_>) -> Value {
-    match cell {
-        ColumnValue::Bool(value) => value.into(),
-        ColumnValue::Text(value) => value.into(),
-        // JSON has no infinity.
-        other => other.as_f64().map(|number| number.clamp(f64::MIN, f64::MAX)).into(),
-    }
-}
-
-fn node_json(node: &NodeView) -> Value {
-    json!({
-        "id": node.id.0,
-        "rack": node.rack,
-        "gpus": node.gpus,
-        "cpus": node.cpus,
-        "memory_gib": node.memory_gib,
-        "idle_gpus": node.idle_gpus,
-        "idle_cpus": node.idle_cpus,
-        "idle_memory_gib": node.idle_memory_gib,
-    })
 }
