@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use crate::page::{self, App};
 use crate::problem::Outcome;
 use crate::progress::{Event, Progress, compile, compile_reporting};
-use crate::run::{Background, cargo, command, low_priority, run, step};
+use crate::run::{Background, cargo, command, low_priority, run, step, wasm_cargo};
 use crate::{paths, tools};
 
 const BINDGEN_BUILD: [&str; 6] =
@@ -86,7 +86,7 @@ const fn profile(release: bool) -> &'static str {
 
 /// The cargo command that compiles the app, the engine module and the hero. In one command, they share every crate.
 pub(crate) fn app_build(release: bool) -> Command {
-    cargo(&[
+    wasm_cargo(&[
         "build",
         "--locked",
         "--package",
@@ -97,8 +97,6 @@ pub(crate) fn app_build(release: bool) -> Command {
         "switchyard-hero",
         "--features",
         "switchyard-js/readers",
-        "--target",
-        tools::WASM,
         "--profile",
         profile(release),
     ])

@@ -5,7 +5,7 @@ use std::process::Stdio;
 
 use crate::problem::{Outcome, Problem};
 use crate::progress::compile;
-use crate::run::{Background, cargo, command, output_to, run, step};
+use crate::run::{Background, command, output_to, run, step, wasm_cargo};
 use crate::{build, page, paths, tools};
 
 /// Each module's name, and its features. `full` is last, so that the page's next build finds it up to date.
@@ -40,9 +40,9 @@ pub(crate) fn build_into(release: bool, site: &Path) -> Outcome {
 /// Returns the path of the module.
 fn compile_module(features: &str, release: bool) -> Outcome<PathBuf> {
     let profile = if release { "engine-published" } else { "wasm-release" };
-    let mut build = cargo(&["build", "--locked", "--lib", "--package", "switchyard-js"]);
+    let mut build = wasm_cargo(&["build", "--locked", "--lib", "--package", "switchyard-js"]);
     build.arg(format!("--features=switchyard-js/{features}"));
-    build.args(["--target", tools::WASM, "--profile", profile]);
+    build.args(["--profile", profile]);
     if !release {
         // Selecting the app, which has no library to build, gives every dependency the features that it has in the
         // page, so none is compiled again. The price is that `core` and `figures` link the file readers too.

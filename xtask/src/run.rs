@@ -7,8 +7,8 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
-use crate::paths;
 use crate::problem::{Outcome, Problem};
+use crate::{paths, tools};
 
 /// The completed steps and their durations in seconds.
 static STEPS: Mutex<Vec<(String, u64)>> = Mutex::new(Vec::new());
@@ -44,6 +44,14 @@ pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
 pub(crate) fn cargo(arguments: &[&str]) -> Command {
     let mut command = command("cargo");
     command.args(arguments);
+    command
+}
+
+/// A `cargo` build for WebAssembly whose result doesn't depend on where it runs. Either variable would turn off the
+/// incremental compilation that `Cargo.toml` asks for, which makes the quick build larger than its size limit.
+pub(crate) fn wasm_cargo(arguments: &[&str]) -> Command {
+    let mut command = cargo(arguments);
+    command.args(["--target", tools::WASM]).env_remove("CI").env_remove("CARGO_INCREMENTAL");
     command
 }
 
