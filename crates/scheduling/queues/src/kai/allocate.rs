@@ -1,6 +1,6 @@
 //! The allocate action, which is the only one that starts pods.
 
-use super::job_order::{Line, Role};
+use super::job_order::{Line, Role, RoleOf};
 use super::placement::{Purpose, Refusal};
 use super::request::Request;
 use super::roster::{Ticket, Waiting, active_pods, minimum};
@@ -10,7 +10,11 @@ use crate::{Action, Binding, PodKey};
 impl Session<'_> {
     pub(super) fn allocate(&mut self) {
         // Room only shrinks during this action, so a job that can't fit now can be left to take up its place in line.
-        let role: Role<'_> = &|session, waiting| waiting.is_ready.then(|| session.is_worth_trying(waiting));
+        let role: RoleOf<'_> = &|session, waiting| match waiting.is_ready {
+            false => Role::Absent,
+            true if session.is_worth_trying(waiting) => Role::Wanted,
+            true => Role::Placeholder,
+        };
         let Some(mut line) = Line::of_backlog(self, role, true) else { return };
         let mut has_failed = false;
         while let Some(waiting @ Waiting { ticket, .. }) = line.pop_backlog(self, role) {

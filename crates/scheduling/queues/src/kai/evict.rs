@@ -6,7 +6,7 @@ use switchyard_model::JobId;
 
 use super::amount::Amount;
 use super::config::Eviction;
-use super::job_order::Line;
+use super::job_order::{Line, Role};
 use super::roster::{Ticket, Waiting, minimum};
 use super::search::{Failure, Solution};
 use super::session::Session;
@@ -141,13 +141,14 @@ impl Session<'_> {
         started.is_some_and(|started| !runtime.is_zero() && self.is_before(started + runtime))
     }
 
-    /// A job's [role](super::job_order::Role) in an action. Only an eviction can give a job another chance.
-    fn role(&self, action: Eviction, job: &Waiting, yardsticks: &Yardsticks) -> Option<bool> {
-        (may_ask(action, job) && job.may_evict_at() <= self.now).then(|| {
-            self.log.explains_failures
-                || (action != Eviction::Reclaim || self.may_reclaim(job))
-                    && !yardsticks.get(&similarity(action, job)).is_some_and(|known| known.rules_out(job))
-        })
+    /// A job's role in an action. Only an eviction can give a job another chance.
+    fn role(&self, action: Eviction, job: &Waiting, yardsticks: &Yardsticks) -> Role {
+        if !may_ask(action, job) || job.may_evict_at() > self.now {
+            return Role::Absent;
+        }
+        let is_hopeless = action == Eviction::Reclaim && !self.may_reclaim(job)
+            || yardsticks.get(&similarity(action, job)).is_some_and(|known| known.rules_out(job));
+        if is_hopeless && !self.log.explains_failures { Role::Placeholder } else { Role::Wanted }
     }
 
     /// Sets the timer for the jobs that may not ask yet. They are the youngest of their groups.

@@ -24,8 +24,25 @@ struct Standing {
     ratio_before: u64,
 }
 
-/// Whether an action wants to try a pending job, or only lets it take up its place. `None` if the job isn't in line.
-pub(super) type Role<'a> = &'a dyn Fn(&Session<'_>, &Waiting) -> Option<bool>;
+/// What an action does with a pending job.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// The job isn't in line.
+    Absent,
+    /// The job only takes up its place.
+    Placeholder,
+    /// The action tries it.
+    Wanted,
+}
+
+impl Role {
+    /// Whether the job is wanted, or `None` if it isn't in line.
+    fn is_wanted(self) -> Option<bool> {
+        (self != Role::Absent).then_some(self == Role::Wanted)
+    }
+}
+
+pub(super) type RoleOf<'a> = &'a dyn Fn(&Session<'_>, &Waiting) -> Role;
 
 /// One queue's jobs and child queues in a `Line`.
 #[derive(Default)]
@@ -85,9 +102,9 @@ pub(super) struct Line {
 impl Line {
     /// The pending jobs, or `None` if none is wanted. A group has one job in line at a time, so the line has to be read with
     /// [`pop_backlog`](Self::pop_backlog). `is_final` promises that a job that isn't wanted now won't be later.
-    pub(super) fn of_backlog(session: &Session<'_>, role: Role<'_>, is_final: bool) -> Option<Line> {
+    pub(super) fn of_backlog(session: &Session<'_>, role: RoleOf<'_>, is_final: bool) -> Option<Line> {
         let tree = &*session.transaction.tree;
-        let with_role = |first: Waiting| Some((first.ticket, role(session, &first)?));
+        let with_role = |first: Waiting| Some((first.ticket, role(session, &first).is_wanted()?));
         let mut firsts: Vec<(Ticket, bool)> = session.roster.waiting.firsts().filter_map(with_role).collect();
         firsts.iter().find(|(_, is_wanted)| *is_wanted)?;
         firsts.shared_sort_by_key(|(ticket, _)| Reverse((ticket.queue, ticket.rank)));
@@ -170,12 +187,12 @@ impl Line {
     ///
     /// Once a job has been passed over, the rest of its group would follow the jobs before them at once, since their queue
     /// has already been served with that standing. So the group is parked until the queue's use may change.
-    pub(super) fn pop_backlog(&mut self, session: &Session<'_>, role: Role<'_>) -> Option<Waiting> {
+    pub(super) fn pop_backlog(&mut self, session: &Session<'_>, role: RoleOf<'_>) -> Option<Waiting> {
         let (tree, backlog) = (&*session.transaction.tree, &session.roster.waiting);
         loop {
             let (ticket, is_wanted) = self.choose(session)?;
             let (job, group) = backlog.find(&ticket).unzip();
-            let job = job.filter(|job| is_wanted && role(session, job) != Some(false));
+            let job = job.filter(|job| is_wanted && role(session, job) != Role::Placeholder);
             self.branches[ticket.queue].parked.extend(group.filter(|&group| backlog.groups[group].is_shared));
             if job.is_some() || !self.competes_alone(tree, ticket.queue) {
                 self.unpark(ticket.queue, ticket.rank, session, role);
@@ -188,10 +205,10 @@ impl Line {
     }
 
     /// Lines up the next job of each of a leaf's parked groups, behind the job with the rank `first`.
-    fn unpark(&mut self, queue: QueueId, first: Rank, session: &Session<'_>, role: Role<'_>) {
+    fn unpark(&mut self, queue: QueueId, first: Rank, session: &Session<'_>, role: RoleOf<'_>) {
         while let Some(group) = self.branches[queue].parked.pop() {
             if let Some(next) = session.roster.waiting.groups[group].first_after(first)
-                && let Some(is_wanted) = role(session, &next)
+                && let Some(is_wanted) = role(session, &next).is_wanted()
             {
                 self.insert(&session.transaction.tree, next.ticket, is_wanted);
             }
@@ -235,7 +252,7 @@ impl Line {
     }
 
     /// Catches up after an eviction, which changes other queues' use and the victims' next pods. Every job is wanted again.
-    pub(super) fn refresh(&mut self, session: &Session<'_>, role: Role<'_>) {
+    pub(super) fn refresh(&mut self, session: &Session<'_>, role: RoleOf<'_>) {
         for queue in 0..self.branches.len() {
             let branch = &mut self.branches[queue];
             branch.standing = None;
