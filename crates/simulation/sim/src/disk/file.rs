@@ -42,7 +42,7 @@ impl File {
     /// Appends `bytes`. If they start the file and contain `snapshot`, that isn't copied.
     pub(super) fn append_with(&mut self, bytes: &[u8], snapshot: &Arc<[u8]>) {
         let last = bytes.len().saturating_sub(snapshot.len());
-        match (0..=last).find(|&at| bytes[at..].starts_with(snapshot)).filter(|_| self.len == 0) {
+        match (0..=last).take_while(|_| self.len == 0).find(|&at| bytes[at..].starts_with(snapshot)) {
             Some(at) => {
                 (self.head, self.snapshot) = (bytes[..at].to_vec(), Arc::clone(snapshot));
                 self.len = at + snapshot.len();
