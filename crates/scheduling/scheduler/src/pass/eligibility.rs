@@ -76,7 +76,10 @@ impl Pass<'_> {
 
     /// Whether [`Pass::ineligibility_with_reservations`] has an answer.
     pub(crate) fn is_ineligible_or_kept_out(&mut self, job: &Pending) -> bool {
-        self.ineligibility(job).is_some() || is_kept_out(self.cluster, self.room, job, &mut self.unreserved)
+        let is_out = self.ineligibility(job).is_some()
+            || is_kept_out(self.cluster, self.room, job, &mut self.unreserved);
+        debug_assert_eq!(is_out, self.ineligibility_with_reservations(job).is_some());
+        is_out
     }
 
     /// Why a job gets no planned start, such as a dependency, a limit or unavailable nodes. Such a job blocks no other job.

@@ -136,6 +136,9 @@ impl<'a> Pass<'a> {
         let place = || {
             let demand = self.room.demand(job);
             if self.refused.borrow().iter().any(|refused| demand.is_no_easier_than(refused)) {
+                debug_assert!(
+                    self.room.custom().is_some() || self.policy.rule().place(job, self.room, cap).is_none()
+                );
                 return None;
             }
             let placement = self.policy.rule().place(job, self.room, cap);

@@ -13,7 +13,7 @@ use crate::pass::ranking::{Entry, Key, Ranking};
 use crate::{Cluster, Work};
 
 /// How many jobs a debug build checks in each pass. Checking all of a long queue would take quadratic time.
-const CHECKED_MAX: usize = 100;
+pub(crate) const CHECKED_MAX: usize = 100;
 
 /// Whether a job was pending or running when the scheduler last saw it.
 #[derive(Clone, Copy, Debug)]

@@ -38,6 +38,7 @@ use switchyard_model::{JobId, NodeId, Resources, SharedSort, SimTime};
 use crate::cluster::Rules;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
+use crate::pass::queue_tracker::CHECKED_MAX;
 use crate::pass::ranking::Key;
 use crate::timetable::{Claim, Slot, SlotRequest, Timetable, amounts, planned_length};
 use crate::{Cluster, Pending, PlacementRule, SchedulerState};
@@ -115,6 +116,9 @@ impl Conservative {
             self.rebuild(pass);
             true
         };
+        debug_assert!(self.blocked.iter().take(CHECKED_MAX).all(|&(_, job)| {
+            pass.cluster.pending_job(job).is_some_and(|job| pass.ranking.is_blocked(job))
+        }));
         self.plan_and_start(pass, freed);
         match pass.explains {
             true => self.tell(pass),

@@ -32,6 +32,7 @@ use self::named::Gpus;
 use crate::cluster::Rules;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
+use crate::pass::queue_tracker::CHECKED_MAX;
 use crate::pass::watchlist::Watchlist;
 use crate::{Cluster, Pending, Reason};
 
@@ -208,6 +209,13 @@ impl Kubernetes {
                 _ => {}
             }
         }
+        debug_assert!(
+            cluster
+                .pending()
+                .take(CHECKED_MAX)
+                .all(|job| self.admitted.contains_key(&job.spec.id) || gate(job, pass).is_some()),
+            "an eligible job isn't watched"
+        );
     }
 
     /// Gives pods that have just been bound the lowest free GPUs of a model that they accept.
