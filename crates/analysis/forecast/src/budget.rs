@@ -49,7 +49,7 @@ pub(super) const HORIZON: SimDuration = SimDuration::from_secs(30 * 86_400);
 pub(super) const FULL_RUNS: usize = 2;
 
 /// The allowances below are for this many pending jobs times nodes, or more. Smaller snapshots get up to [`MAX_SCALE`] times
-/// as much, except of [`AT_FIRST`] and [`EXTRA`]. All are in the units of [`switchyard_scheduler::Work`].
+/// as much, except for [`AT_FIRST`] and [`EXTRA`]. All are in the units of [`switchyard_scheduler::Work`].
 const LARGE: u64 = 10_000_000;
 const MAX_SCALE: u64 = 10;
 /// A few arrays can keep a small cluster busy for weeks, so each task counts as a job on at least this many nodes.

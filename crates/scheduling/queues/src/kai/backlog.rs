@@ -39,7 +39,7 @@ pub(super) struct Backlog {
 
 impl Backlog {
     /// Adds a job. `may_share` has to be false during a cycle, and for a job that could become a victim, so that no job
-    /// changes its group behind the back of a [`Line`](super::job_order::Line).
+    /// changes its group while a [`Line`](super::job_order::Line) refers to it.
     pub(super) fn insert(&mut self, waiting: Waiting, may_share: bool) {
         let Ticket { rank, queue, .. } = waiting.ticket;
         let is_alike = |group: &Group| may_share && group.is_shared && group.member(rank) == waiting;

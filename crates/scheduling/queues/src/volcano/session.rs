@@ -230,7 +230,7 @@ impl<'a> Session<'a> {
         job.volcano.phase != Phase::Pending || self.enqueued.contains(&job.id)
     }
 
-    /// Those of these jobs that the actions consider, by queue. They are enqueued and have enough pods.
+    /// The jobs among `jobs` that the actions consider, by queue. They are enqueued and have enough pods.
     pub(super) fn active_jobs(
         &self,
         jobs: &BTreeSet<JobId>,

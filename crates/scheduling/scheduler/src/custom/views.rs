@@ -5,8 +5,8 @@
 //! Add a job's or node's field to this file, or a method to `crates/scheduling/scheduler/src/custom/cluster_view.rs`. A method
 //! only changes the view, and `crates/scheduling/scheduler/src/custom/pass.rs` turns the view into starts and preemptions. Expose
 //! it to Rhai in `crates/scheduling/scheduler/src/custom/script/api.rs`, to Python in `crates/python/src/views.rs` and
-//! `crates/python/python/switchyard/_native.pyi`, and to JavaScript in `crates/js/src/scheduler.rs`,
-//! `web/engine/scheduler.js` and `web/engine/api.d.ts`. Describe it in `crates/page/view/src/script/fields.rs` for the
+//! `crates/python/python/switchyard/_native.pyi`, and to JavaScript in `crates/js/src/` and `web/engine/` (`views` for
+//! a field, `scheduler` for a method, and `api.d.ts`). Describe it in `crates/page/view/src/script/fields.rs` for the
 //! editor, and in `docs/teach/schedulers.md`.
 
 use std::sync::Arc;

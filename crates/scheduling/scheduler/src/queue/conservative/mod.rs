@@ -78,7 +78,8 @@ pub(crate) struct Conservative {
     gaps: Gaps,
     /// The pending jobs without a reservation: new, ineligible, or not planned yet.
     aside: Vec<Waiter>,
-    /// The jobs that stay out of `aside` until their dependencies are met, each after its [`Waiter::fluid`].
+    /// The jobs with unmet dependencies, which stay out of `aside`. Each is paired with its [`Waiter::fluid`], so those
+    /// that need specific nodes sort first.
     blocked: BTreeSet<(bool, JobId)>,
     running: BTreeMap<JobId, Held>,
     /// The reservations of the jobs that the last pass decided to start.

@@ -21,7 +21,7 @@ use crate::request::parts_on;
 const OFTEN: usize = if cfg!(test) { 2 } else { 16 };
 
 /// If a job overlaps more advance reservations than this, it pays to look for a gap between them before searching the segments.
-const MANY: usize = if cfg!(test) { 0 } else { 32 };
+const MANY_RESERVATIONS: usize = if cfg!(test) { 0 } else { 32 };
 
 /// The optimized `Timeline`.
 #[derive(Clone, Debug, Default)]
@@ -95,7 +95,7 @@ impl IndexedTimeline {
     /// A lower bound on the start of a job that needs at least `count` nodes, from advance reservations alone.
     fn first_gap(&mut self, job: &Pending, count: u32) -> SimTime {
         let (kept, now, own, length) = (&self.kept, self.now, job.reservation(), stay(job));
-        if kept.begun_before(now + length) <= kept.begun_before(now) + MANY {
+        if kept.begun_before(now + length) <= kept.begun_before(now) + MANY_RESERVATIONS {
             return now;
         }
         let find = || kept.common_gap((count, self.holdings.nodes()), own, now, length);
