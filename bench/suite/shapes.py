@@ -151,7 +151,7 @@ def pods(count: int) -> Files:
 
 
 def submissions(count: int) -> Files:
-    text = (ROOT / "docs/samples/hand-in.html").read_text()
+    text = (ROOT / "traces/sample/hand-in.html").read_text()
     return {f"{student}.html": text for student in range(count)}
 
 

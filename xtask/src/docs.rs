@@ -80,14 +80,14 @@ fn finish(folder: &Path) -> io::Result<BTreeMap<String, String>> {
     Ok(pages)
 }
 
-/// The paths of the HTML files below `folder`, except for the samples, which are input files.
+/// The paths of the HTML files below `folder`.
 fn page_names(folder: &Path) -> io::Result<Vec<String>> {
     let mut names = Vec::new();
     for entry in fs::read_dir(folder)? {
         let name = entry?.file_name().to_string_lossy().into_owned();
         if name.ends_with(".html") {
             names.push(name);
-        } else if name != "samples" && folder.join(&name).is_dir() {
+        } else if folder.join(&name).is_dir() {
             names.extend(page_names(&folder.join(&name))?.iter().map(|page| format!("{name}/{page}")));
         }
     }

@@ -74,7 +74,9 @@ fn element(root: &Path, app: &App, site: &Path, link: &Link<'_>) -> Outcome<Stri
         }
         "copy-file" => {
             let from = source("href")?;
-            let to = site.join(from.file_name().unwrap_or_default());
+            let folder = site.join(link.attribute("data-folder").unwrap_or_default());
+            fs::create_dir_all(&folder).map_err(|error| problem(&folder, &error))?;
+            let to = folder.join(from.file_name().unwrap_or_default());
             fs::copy(&from, to).map_err(|error| problem(&from, &error))?;
             Ok(String::new())
         }

@@ -175,10 +175,10 @@ async function sceneCards(browser, address) {
   }
 }
 
-/** @type {Record<string, string>} The commands that draw the examples of the manual, run in docs/samples/. */
+/** @type {Record<string, string>} The commands that draw the examples of the manual, run in the checkout. */
 const DRAWINGS = {
-  'schedule.svg': 'replay jobs.txt --slurm-conf slurm.conf --gantt ../images/schedule.svg',
-  'figure.svg': 'figure ../embed/choose.md --theme dark -o ../images/figure.svg',
+  'schedule.svg': 'replay traces/sample/jobs.txt --slurm-conf traces/sample/slurm.conf --slice 0..60 --gantt docs/images/schedule.svg',
+  'figure.svg': 'figure docs/embed/choose.md --theme dark -o docs/images/figure.svg',
 };
 
 const all = [DRAWINGS, PICTURES, FILMS].flatMap(Object.keys).concat('scenes', 'tour.webp');
@@ -187,7 +187,7 @@ if (!wanted.every((name) => all.includes(name))) throw new Error(`Choose among $
 const site = await serveSite();
 const browser = await launch();
 for (const name of wanted) {
-  if (name in DRAWINGS) execFileSync(CLI[0], [...CLI.slice(1), ...DRAWINGS[name].split(' ')], { cwd: new URL('../samples', IMAGES) });
+  if (name in DRAWINGS) execFileSync(CLI[0], [...CLI.slice(1), ...DRAWINGS[name].split(' ')], { cwd: CHECKOUT });
   else if (name === 'scenes') await sceneCards(browser, site.address);
   else if (name === 'tour.webp') await filmTour(browser, site.address, fileURLToPath(new URL(name, IMAGES)));
   else if (name in PICTURES) await picture(browser, site.address, name);

@@ -121,7 +121,6 @@ fn a_sample_is_never_rated_as_if_its_waits_were_real() {
         &["replay", &sample, "--slurm-conf", &conf][..],
         &["compare", &resaved, "--policies=fcfs,easy"],
         &["replay", converted],
-        &["replay", &path("docs/samples/jobs.txt")],
         &["compare", &sample, "--policy=easy", "--seeds=0", "--what-if=nodes=+1"],
     ] {
         assert_eq!(figures(args)["recorded"]["is_sample"], true, "{args:?}");

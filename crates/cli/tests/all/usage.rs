@@ -3,9 +3,9 @@
 use crate::common::{figures, file, switchyard};
 use serde_json::{Value, json};
 
-/// Eight nodes with four GPUs each, in one partition with a `MaxTime` of one day.
-const CONF: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/samples/slurm.conf");
-const JOBS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/samples/jobs.txt");
+/// Sixteen nodes with eight GPUs each, in one partition with a `MaxTime` of one day.
+const CONF: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/sample/slurm.conf");
+const JOBS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/sample/jobs.txt");
 /// Job 1 needs three days on four GPUs, and job 2 needs ten minutes.
 const LONG: &str = "id,submit,runtime,gpus\n1,0,259200,4\n2,10,600,4\n";
 
@@ -25,8 +25,8 @@ fn a_replay_reports_the_work_that_time_limits_cut_off() {
     // Two of the three days are lost: 192 of the 288.7 GPU-hours in the trace.
     for row in [
         "timed out 1 (192.0 GPU-hours cut off, 66.5% of the workload)",
-        "GPU-hours 768.0 available",
-        "timed out 96.0 (12.5%)",
+        "GPU-hours 3,072.0 available",
+        "timed out 96.0 (3.1%)",
     ] {
         assert!(has_row(&said.out, row), "{row}\n{}", said.out);
     }
@@ -93,17 +93,17 @@ fn a_partition_of_all_nodes_grows_with_the_cluster() {
         "--slurm-conf",
         CONF,
         "--vary",
-        "nodes=8,16",
+        "nodes=16,32",
         "--cpus",
-        "8",
+        "64",
         "--gpus",
-        "4",
+        "8",
     ]);
     assert_eq!(said.code, 0, "{}", said.err);
     let mut table = csv::Reader::from_reader(said.out.as_bytes());
     let rows: Vec<std::collections::BTreeMap<String, String>> =
         table.deserialize().map(Result::unwrap).collect();
-    assert_eq!([&rows[0]["jobs"], &rows[1]["jobs"]], ["60", "60"]);
+    assert_eq!([&rows[0]["jobs"], &rows[1]["jobs"]], ["691", "691"]);
     let [same, larger] = [0, 1].map(|row| rows[row]["mean_wait_s"].parse::<f64>().unwrap());
     assert_eq!(figures(&["replay", JOBS, "--slurm-conf", CONF])["mean_wait_s"], same);
     assert!(larger < same / 2.0, "{larger} {same}");

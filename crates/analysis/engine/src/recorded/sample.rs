@@ -1,13 +1,13 @@
-//! Recognizes the sample histories, `traces/sample/jobs.txt` and `docs/samples/jobs.txt`. Switchyard generated their start
-//! times, so a replay that matches them proves nothing.
+//! Recognizes the sample history, `traces/sample/jobs.txt`. Switchyard generated its start times, so a replay
+//! that matches them proves nothing.
 
 use switchyard_model::{Oracle, SimDuration};
 use switchyard_workload::Workload;
 
-/// The wait and the runtime, in seconds, of the job that waited longest in each group of ten. These survive when a sample is
+/// The wait and the runtime, in seconds, of the job that waited longest in each group of ten. These survive when the sample is
 /// renamed, converted, saved by a spreadsheet or cut short.
 #[rustfmt::skip]
-const MARKS: [(u32, u32); 65] = [
+const MARKS: [(u32, u32); 60] = [
     (1723, 3236), (9718, 10664), (9339, 22524), (13630, 13222), (13834, 6877), (11086, 17370),
     (15878, 22061), (6675, 7567), (6946, 2755), (12515, 6972), (12671, 26960), (34734, 11121),
     (33586, 5416), (34300, 33293), (33627, 72000), (33324, 3472), (52282, 1854), (14370, 2117),
@@ -18,10 +18,9 @@ const MARKS: [(u32, u32); 65] = [
     (7790, 10187), (5558, 11378), (13080, 16290), (19930, 4009), (18289, 6954), (27, 3216),
     (250, 5843), (19, 4646), (826, 22829), (77, 7282), (12640, 6159), (5240, 13564),
     (12410, 13478), (8890, 6690), (12429, 57947), (15171, 4117), (403, 5844), (7020, 3660),
-    (16140, 600), (18660, 2700), (23940, 1920), (31740, 3780), (32280, 300),
 ];
 
-/// Whether the trace is a sample history, or a part of one.
+/// Whether the trace is the sample history, or a part of it.
 pub fn is_sample(trace: &Workload) -> bool {
     let (oracle, secs) = (Oracle::new(), |secs: u32| SimDuration::from_secs(secs.into()));
     let has_job = |&&(wait, runtime): &&(u32, u32)| {

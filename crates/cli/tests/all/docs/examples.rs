@@ -103,9 +103,6 @@ fn failures(page: &str) -> Vec<String> {
     for name in ["traces", "crates"] {
         std::os::unix::fs::symlink(root().join(name), folder.join(name)).unwrap();
     }
-    for file in fs::read_dir(root().join("docs/samples")).unwrap().map(Result::unwrap) {
-        fs::copy(file.path(), folder.join(file.file_name())).unwrap();
-    }
     let failure =
         |block: &Block<'_>| Some(format!("docs/{page}:{}: {}", block.line, run(block, page, &folder).err()?));
     blocks(&text_of(&format!("docs/{page}"))).iter().filter_map(failure).collect()
