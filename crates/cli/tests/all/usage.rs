@@ -25,7 +25,7 @@ fn a_replay_reports_the_work_that_time_limits_cut_off() {
     // Two of the three days are lost: 192 of the 288.7 GPU-hours in the trace.
     for row in [
         "timed out 1 (192.0 GPU-hours cut off, 66.5% of the workload)",
-        "GPU-hours 3,072.0 available",
+        "GPU-hours 3072.0 available",
         "timed out 96.0 (3.1%)",
     ] {
         assert!(has_row(&said.out, row), "{row}\n{}", said.out);
