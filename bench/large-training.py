@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints a job table for docs/evidence/performance.md: a 54-day run on 16,384 GPUs, and a small job every 160 seconds."""
+"""Prints a job table for bench/results.md: a 54-day run on 16,384 GPUs, and a small job every 160 seconds."""
 
 import random
 

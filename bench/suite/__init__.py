@@ -1,1 +1,1 @@
-"""The benchmarks behind `cargo xtask bench`, which write the tables of the performance page."""
+"""The benchmarks behind `cargo xtask bench`, which write their results to Markdown tables."""

@@ -1,4 +1,4 @@
-"""Runs the chosen sections, and writes each table to the page as soon as it is complete."""
+"""Runs the chosen sections, and writes each table to its page as soon as it is complete."""
 
 import argparse
 import sys
@@ -9,7 +9,7 @@ from functools import partial
 from . import builds, cases, everything, native, page, peers, table, web
 from .process import ROOT, Failed, Missing
 
-# Each section fills the part of the page that has its name.
+# Each section fills the part of a page that has its name.
 SECTIONS: dict[str, Callable[[], table.Table]] = {
     "everything": everything.everything,
     "replay": partial(native.timed, cases.REPLAY),
@@ -59,14 +59,15 @@ USUAL = [name for name in SECTIONS if name not in SLOW]
 
 
 def parse_arguments() -> tuple[list[str], bool]:
-    """The sections to run, and whether to write their tables to the page."""
+    """The sections to run, and whether to write their tables to the pages."""
+    pages = " and ".join(str(path.relative_to(ROOT)) for path in page.PAGES)
     parser = argparse.ArgumentParser(
         prog="cargo xtask bench",
-        description=f"Run the benchmarks, and update {page.PAGE.relative_to(ROOT)}.",
+        description=f"Run the benchmarks, and update {pages}.",
         epilog=f"Default sections: {', '.join(USUAL)}. Slow sections: {', '.join(SLOW)}.",
     )
     parser.add_argument("sections", nargs="*", metavar="SECTION", help="a section to run, or all")
-    parser.add_argument("--print", action="store_true", help="don't change the page")
+    parser.add_argument("--print", action="store_true", help="don't change the pages")
     arguments = parser.parse_args()
     for name in arguments.sections:
         if name not in [*SECTIONS, "all"]:
@@ -79,8 +80,10 @@ def main() -> int:
     chosen, writes = parse_arguments()
     if sys.platform not in ("linux", "darwin"):
         sys.exit("error: the benchmarks need Linux or macOS")
-    if absent := [name for name in chosen if name not in page.parts(page.PAGE.read_text())]:
-        sys.exit(f"error: {page.PAGE} has no `<!-- bench {absent[0]} -->` part")
+    locations = page.locations()
+    if absent := [name for name in chosen if name not in locations]:
+        pages = " nor ".join(str(path) for path in page.PAGES)
+        sys.exit(f"error: neither {pages} has a `<!-- bench {absent[0]} -->` part")
     stamp, skipped, failed = page.stamp(), [], []
     for name in chosen:
         print(f"\n== {name}", flush=True)
@@ -101,14 +104,14 @@ def main() -> int:
             if not result.has_results:
                 skipped.append(name)
             elif writes:
-                text = page.with_table(page.PAGE.read_text(), name, result.lines, stamp)
-                page.PAGE.write_text(text)
+                path = locations[name]
+                path.write_text(page.with_table(path.read_text(), name, result.lines, stamp))
 
     if table.missing:
         print("\nMissing:", *sorted(table.missing), sep="\n  ")
     for outcome, names in [("Skipped", skipped), ("Failed", failed)]:
         if names:
-            print(f"\n{outcome}, so the page keeps the earlier tables: {', '.join(names)}")
+            print(f"\n{outcome}, so the pages keep the earlier tables: {', '.join(names)}")
     return 1 if failed else 0
 
 

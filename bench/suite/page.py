@@ -1,7 +1,7 @@
-"""Rewrites the generated parts of the performance page.
+"""Rewrites the generated parts of the manual's performance page and of bench/results.md.
 
 Each table lies between `<!-- bench NAME: STAMP -->` and `<!-- /bench -->`. The stamp names the
-commit and the machine, and the part called `stamps` shows all stamps to the reader.
+commit and the machine, and the part called `stamps` shows a page's stamps to the reader.
 """
 
 import os
@@ -11,13 +11,14 @@ from pathlib import Path
 
 from .process import ROOT, run
 
-PAGE = ROOT / "docs/evidence/performance.md"
+PAGES = [ROOT / "docs/evidence/performance.md", ROOT / "bench/results.md"]
 PART = re.compile(r"<!-- bench ([a-z-]+)(?:: (.*?))? -->\n(?s:.*?)<!-- /bench -->")
 
 
 def stamp() -> str:
     commit = run(["git", "rev-parse", "--short=8", "HEAD"]).output.strip()
-    changed = run(["git", "status", "--porcelain", "--", ".", ":!docs"]).output
+    sources = [".", ":!docs", ":!bench/results.md"]
+    changed = run(["git", "status", "--porcelain", "--", *sources]).output
     rust = run(["rustc", "--version"]).output.split()[1]
     source = f"commit `{commit}`{' (modified)' if changed else ''}"
     return f"{source} with Rust {rust}, on {os.cpu_count()} cores of {processor()}"
@@ -34,8 +35,9 @@ def processor() -> str:
     return f"{name}{family} under Linux"
 
 
-def parts(text: str) -> list[str]:
-    return [name for name, _ in PART.findall(text)]
+def locations() -> dict[str, Path]:
+    """The page that has each section's marker."""
+    return {name: path for path in PAGES for name, _ in PART.findall(path.read_text())}
 
 
 def with_table(text: str, name: str, lines: list[str], stamp: str) -> str:
