@@ -1,7 +1,7 @@
 //! The [`Picture`], which holds the scene as draw lists, and the renderer that paints it.
 //!
 //! Bevy provides the order of a frame, but it doesn't draw. Its renderer would enlarge the
-//! download, and on WebGL2 it batches only about 23 instances per draw call.
+//! download and lengthen the build.
 #![cfg_attr(
     not(target_arch = "wasm32"),
     allow(dead_code, reason = "the renderer exists only in the browser")
