@@ -58,7 +58,7 @@ for (const [name, contents] of Object.entries(ENTRIES)) {
 }
 
 test('the snippets of the manual do what it says', FULL, async (t) => {
-  const [manual] = (await readFile(new URL('../../docs/embed/element.md', import.meta.url), 'utf8')).split('\n## Messages\n');
+  const manual = await readFile(new URL('../../docs/embed/element.md', import.meta.url), 'utf8');
   const [quickStart, moment, css, script, frame, ...untested] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map((match) => match[1]);
   assert.deepEqual(untested, []);
   const host = await visitHost(t, quickStart, {

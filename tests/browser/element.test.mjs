@@ -28,7 +28,7 @@ test('the element, its types and its manual have the same members', async (t) =>
   const members = all.filter((name) => !/^constructor$|Callback$/.test(name)).sort();
   const [types] = (await read('web/embed.d.ts')).split('export type Status');
   assert.deepEqual([...types.matchAll(/^ {2}(?:readonly )?(\w+)/gm)].map((match) => match[1]).sort(), members);
-  const [manual] = (await read('docs/embed/element.md')).split('\n## Messages\n');
+  const manual = await read('docs/embed/element.md');
   for (const name of members) assert.match(manual, new RegExp(`^\\|[^|]*\`${name}[\`(]`, 'm'));
 });
 

@@ -13,7 +13,7 @@ import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
 
-const [EXAMPLE, PAUSE] = documented('The hero', 'embed/choose.md');
+const [EXAMPLE, PAUSE] = documented('The hero', 'embed/hero.md');
 
 /** @param {import('playwright-core').Page} page */
 const untilStill = (page) => page.locator('switch-yard canvas[width]').waitFor();

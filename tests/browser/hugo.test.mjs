@@ -15,7 +15,7 @@ import { preparedTab } from './harness/visit.mjs';
 useBrowser();
 
 const WITH_HUGO = { skip: RELEASE.skip || (spawnSync('hugo', ['version']).status !== 0 && 'Hugo is not installed') };
-const [COMMANDS, POST, LAYOUT, DEFAULTS] = documented('Hugo');
+const [COMMANDS, POST, LAYOUT, DEFAULTS] = documented('Hugo', 'embed/recipes.md');
 const run = promisify(execFile);
 
 /**

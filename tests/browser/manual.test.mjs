@@ -59,8 +59,9 @@ test('each kind of embed runs below its code', { ...PUBLISHED, ...FULL }, async 
   const page = await newTab(t);
   await page.goto(`${await siteAddress()}manual/embed/choose.html`);
   await page.locator('switch-yard').first().getByRole('button', { name: 'Start' }).waitFor();
-  for (const kind of ['figure', 'hero', 'story']) {
-    const yard = page.locator(`switch-yard[${kind}]`);
+  for (const [kind, chapter] of [['figure', 'figures'], ['hero', 'hero'], ['story', 'hero']]) {
+    await page.goto(`${await siteAddress()}manual/embed/${chapter}.html`);
+    const yard = page.locator(`switch-yard[${kind}]`).first();
     await yard.scrollIntoViewIfNeeded();
     await page.waitForFunction((element) => Object(element).status === 'ready', await yard.elementHandle());
   }

@@ -18,7 +18,7 @@ import { preparedTab } from './harness/visit.mjs';
 useBrowser();
 
 const run = promisify(execFile);
-const [UNZIP, PAGE, CSS, CONFIGURATION, FIGURE] = documented('Next.js');
+const [UNZIP, PAGE, CSS, CONFIGURATION, FIGURE] = documented('Next.js', 'embed/recipes.md');
 
 /** Installs the checkout's own packages, so that the build needs no network. @param {string} cwd */
 async function install(cwd) {

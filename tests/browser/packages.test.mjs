@@ -47,7 +47,7 @@ test('the minimal folder is linked from the examples, has the size in the manife
   assert.equal([...files.values()].reduce((sum, { length }) => sum + length, 0), manifest().minimal_bytes);
   for (const name of ['embed.d.ts', 'hugo/switchyard.html', 'licenses.txt']) assert.ok(files.has(name), name);
 
-  await writeFile(join(folder, 'index.html'), `<!doctype html>${documented('Plain HTML')[0]}`);
+  await writeFile(join(folder, 'index.html'), `<!doctype html>${documented('Plain HTML', 'embed/recipes.md')[0]}`);
   const { host, missing } = await visitFolder(t, folder);
   await host.page.click('switch-yard button');
   const figure = await host.embedded();

@@ -116,7 +116,7 @@ test('without the .gz the module itself will do', PUBLISHED, async (t) => {
 });
 
 test('the manual\'s plain HTML gives a live figure', async (t) => {
-  const host = await visitHost(t, documented('Plain HTML')[0]);
+  const host = await visitHost(t, documented('Plain HTML', 'embed/recipes.md')[0]);
   await host.page.click('switch-yard button');
   await (await host.embedded()).untilText(/Kill a node/);
   assert.deepEqual(host.errors, []);

@@ -13,7 +13,7 @@ import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
 
-const DECK = documented('reveal.js')[0].replace('switchyard/', '{{site}}');
+const DECK = documented('reveal.js', 'embed/recipes.md')[0].replace('switchyard/', '{{site}}');
 const files = Object.fromEntries([...DECK.matchAll(/node_modules[^"]+/g)].map(([path]) => [`/${path}`, readFileSync(join(CHECKOUT, path), 'utf8')]));
 
 test('in a reveal.js deck', FULL, async (t) => {

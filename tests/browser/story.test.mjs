@@ -9,7 +9,7 @@ import { assertNoErrors, preparedTab } from './harness/visit.mjs';
 
 useBrowser();
 
-const [EXAMPLE, SCRIPT] = documented('A story', 'embed/choose.md');
+const [EXAMPLE, SCRIPT] = documented('A story', 'embed/hero.md');
 
 /** @param {import('playwright-core').Locator} step */
 const scrollTo = (step) => step.evaluate((step) => scrollBy({ top: step.getBoundingClientRect().top - 0.66 * innerHeight, behavior: 'instant' }));

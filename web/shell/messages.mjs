@@ -1,4 +1,4 @@
-// The conversation with a host page, as docs/embed/element.md describes it. src/host/requests.rs is the app's side.
+// The conversation with a host page, as docs/reference/messages.md describes it. src/host/requests.rs is the app's side.
 
 import { element } from './elements.mjs';
 import { setFigureStart } from './link.mjs';

@@ -8,7 +8,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 /** @import { Figures, Playback, Problem, RunEvent } from '../../../web/embed.js' */
 /** @typedef {{ type: string, id?: string | number, payload: Playback & Figures & Problem & RunEvent & { private: boolean } }} Report */
 
-export const MANUAL = readFileSync(new URL('../../../docs/embed/element.md', import.meta.url), 'utf8').split('\n## Messages\n')[1];
+export const MANUAL = readFileSync(new URL('../../../docs/reference/messages.md', import.meta.url), 'utf8');
 export const SCHEMA = JSON.parse(readFileSync(new URL('../../../docs/messages.schema.json', import.meta.url), 'utf8'));
 /** @type {(message: unknown) => boolean} */
 export const fitsSchema = new Ajv2020({ allowUnionTypes: true }).compile(SCHEMA);

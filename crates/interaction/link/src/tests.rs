@@ -168,7 +168,7 @@ fn stored_links_open_with_their_digests() {
 
 #[test]
 fn the_links_of_the_manual_open() {
-    let manual = text_of("docs/embed/links.md");
+    let manual = text_of("docs/embed/links.md") + &text_of("docs/reference/links.md");
     let links: Vec<_> = manual.split('`').filter(|code| code.starts_with("#v=1")).collect();
     assert!(links.len() >= 6);
     for link in links {
