@@ -68,7 +68,8 @@ def table(heading, entries):
     return "\n".join(lines)
 
 
-def class_section(name, package):
+def class_section(name, package, described_in):
+    """Yield a class's paragraphs. Only the first class to inherit a member describes it."""
     node, docstring = package[name]
     found = members(node, package)
     yield f"### `{name}`"
@@ -76,8 +77,19 @@ def class_section(name, package):
     if "__init__" in found and "_native" not in (given := arguments(found["__init__"][0])):
         yield f"`{name}({given})`"
     yield markdown(name, docstring)
-    if public := {key: member for key, member in found.items() if not key.startswith("_")}:
-        yield table("Member", public)
+    own, shared = {}, {}
+    for key, member in found.items():
+        if key.startswith("_"):
+            continue
+        first = described_in.setdefault(member[0], name)
+        if first == name:
+            own[key] = member
+        else:
+            shared.setdefault(first, []).append(f"`{key}`")
+    if own:
+        yield table("Member", own)
+    for first, keys in shared.items():
+        yield f"It also has {', '.join(keys)}, as in [`{first}`](#{first.lower()})."
 
 
 def reference():
@@ -87,13 +99,13 @@ def reference():
     exports = (
         node for node in parse("__init__.py").body if ast.unparse(node).startswith("__all__")
     )
-    functions, classes = [], []
+    functions, classes, described_in = [], [], {}
     for name in ast.literal_eval(next(exports).value):
         node, docstring = package[name]
         if isinstance(node, ast.FunctionDef):
             functions += [f"### `{name}()`", f"`{signature(node)}`", markdown(name, docstring)]
         elif isinstance(node, ast.ClassDef):
-            classes += class_section(name, package)
+            classes += class_section(name, package, described_in)
     aliases = {
         name: (node, docstring)
         for name, (node, docstring) in sorted(package.items())
