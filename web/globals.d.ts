@@ -1,4 +1,4 @@
-// What the page offers on `window`; docs/compatibility.md says what the functions do.
+// What the page offers on `window`; docs/reference/messages.md says what the functions do.
 
 interface Window {
   /** The exports of src/host/. Undefined until the app has started. */

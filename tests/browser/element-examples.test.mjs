@@ -1,4 +1,4 @@
-// The examples for plain HTML, React and Vue, and the snippets of docs/embed/element.md.
+// The examples for plain HTML, React and Vue, and the snippets of the quickstart and docs/embed/element.md.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { compileScript, parse } from 'vue/compiler-sfc';
 import { useBrowser } from './harness/browser.mjs';
 import { untilStatus, yardAt } from './harness/element.mjs';
 import { visitHost } from './harness/host.mjs';
-import { FULL } from './harness/published.mjs';
+import { documented, FULL } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -59,7 +59,8 @@ for (const [name, contents] of Object.entries(ENTRIES)) {
 
 test('the snippets of the manual do what it says', FULL, async (t) => {
   const manual = await readFile(new URL('../../docs/embed/element.md', import.meta.url), 'utf8');
-  const [quickStart, moment, css, script, frame, ...untested] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map((match) => match[1]);
+  const [, quickStart] = documented('Quickstart', 'embed/choose.md');
+  const [moment, css, script, frame, ...untested] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map((match) => match[1]);
   assert.deepEqual(untested, []);
   const host = await visitHost(t, quickStart, {
     files: { '/moment': `<!doctype html><style>${css}</style>${moment}`, '/frame': frame, '/snippet.js': script },

@@ -178,7 +178,7 @@ async function sceneCards(browser, address) {
 /** @type {Record<string, string>} The commands that draw the examples of the manual, run in the checkout. */
 const DRAWINGS = {
   'schedule.svg': 'replay traces/sample/jobs.txt --slurm-conf traces/sample/slurm.conf --slice 0..60 --gantt docs/images/schedule.svg',
-  'figure.svg': 'figure docs/embed/choose.md --theme dark -o docs/images/figure.svg',
+  'figure.svg': 'figure docs/embed/figures.md --id backfill --theme dark -o docs/images/figure.svg',
 };
 
 const all = [DRAWINGS, PICTURES, FILMS].flatMap(Object.keys).concat('scenes', 'tour.webp');

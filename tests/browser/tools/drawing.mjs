@@ -1,4 +1,4 @@
-// Times a drawn frame at each quality level, for docs/evidence/performance.md.
+// Times a drawn frame at each quality level, for bench/results.md.
 // node tests/browser/tools/drawing.mjs
 
 import { launch } from '../harness/browser.mjs';

@@ -1,4 +1,4 @@
-// How soon the essay's first figure moves, and what twenty figures cost: for docs/evidence/performance.md.
+// How soon the essay's first figure moves, and what twenty figures cost: for bench/results.md.
 // cargo xtask dist && node tests/browser/tools/figures.mjs
 
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// How soon the page is there, and what a frame costs the processor without the graphics card: for docs/evidence/performance.md.
+// How soon the page is there, and what a frame costs the processor without the graphics card: for bench/results.md.
 // cargo xtask dist && node tests/browser/tools/frames.mjs [TEXT | --start | --sides]
 // TEXT selects the runs whose names contain it, and --start times the first picture instead.
 // --sides compares Side by side with the first screen, and fails if a frame costs over 1.5 times as much.

@@ -1,4 +1,4 @@
-// What the hero costs its host page, next to <model-viewer>: for docs/evidence/performance.md. It reads /proc, so it needs Linux.
+// What the hero costs its host page, next to <model-viewer>: for bench/results.md. It reads /proc, so it needs Linux.
 // cargo xtask dist && node tests/browser/tools/hero.mjs [RUNS]
 
 import { readdirSync, readFileSync } from 'node:fs';

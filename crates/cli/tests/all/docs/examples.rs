@@ -7,16 +7,10 @@ use std::{env, fs};
 
 use crate::docs::{root, text_of};
 
-/// The pages whose examples aren't run here. The first is read by the tests of `switchyard_figure`, and the next four
-/// by browser tests. The last has commands that measure time.
-const OTHER_PAGES: [&str; 6] = [
-    "embed/figures.md",
-    "embed/element.md",
-    "embed/hosting.md",
-    "embed/recipes.md",
-    "reference/messages.md",
-    "evidence/performance.md",
-];
+/// The pages whose examples aren't run here. The first is read by the tests of `switchyard_figure`, and the others by
+/// browser tests.
+const OTHER_PAGES: [&str; 5] =
+    ["embed/figures.md", "embed/element.md", "embed/hosting.md", "embed/recipes.md", "reference/messages.md"];
 
 struct Block<'a> {
     line: usize,
