@@ -54,7 +54,7 @@ xflags::xflags! {
         cmd check-package {}
         /// Lint the Python package, then build, install and test its wheel
         cmd check-python {}
-        /// Run the benchmarks and update the performance page (see `bench --help`)
+        /// Run the benchmarks and update their published results (see `bench --help`)
         cmd bench {}
         /// Same as `bench wasm --print`
         cmd measure {}

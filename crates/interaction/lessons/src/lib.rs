@@ -20,7 +20,7 @@
 //! A board's rules are in `crates/interaction/lessons/src/lab/board/`, and its HTML in `crates/page/panels/src/lab/board/`. New terms go
 //! in `traces/labs/glossary.json`, and `UPDATE_DOCS=1 cargo test -p switchyard-lessons glossary` copies them to the
 //! manual. Add an incident to `crates/simulation/incident/incidents/`, and to the `index.json` there. Update the counts in
-//! `README.md`, and for an incident, those in `docs/teach/incidents.md`.
+//! `README.md`, and for an incident, those in `docs/teach/incidents.md` and `docs/teach/agents.md`.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 pub mod incident;

@@ -1,4 +1,4 @@
-//! Links: a run, a moment of it and how it is shown, as the fragment of an address. `docs/embed/links.md` describes the format.
+//! Links: a run, a moment of it and how it is shown, as the fragment of an address. `docs/reference/links.md` describes the format.
 //!
 //! A [`Link`] converts to and from text. An [`Opening`] computes its run one slice at a time, while the
 //! current run stays on screen.

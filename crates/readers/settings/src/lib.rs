@@ -19,7 +19,7 @@
 //! Add its field to this file, and its row to a file in `crates/readers/settings/src/table/`. The row holds its parser, its
 //! defaults, its effect, and when it has none. Append it to `ALL` in that folder's `mod.rs`, because links depend on
 //! that order. Every front end then accepts and applies it. For its own field in the form, edit
-//! `crates/page/view/src/cluster_builder/rows.rs` and `crates/page/view/src/cluster_builder/other.rs`, and list its key in `docs/embed/links.md`.
+//! `crates/page/view/src/cluster_builder/rows.rs` and `crates/page/view/src/cluster_builder/other.rs`, and list its key in `docs/reference/links.md`.
 //! Then regenerate the manual's tables.
 
 #![allow(missing_docs, reason = "internal; many fields need no more than their names")]

@@ -1,4 +1,4 @@
-//! Incidents with a hidden cause, after slurm-rca-bench. `docs/teach/incidents.md` describes the files.
+//! Incidents with a hidden cause, after slurm-rca-bench. `docs/reference/incidents.md` describes the files.
 //!
 //! An [`Incident`] is a file. With a seed it becomes a [`Case`]: a cluster at work, and faults at a place and a time. An [`Answer`] names
 //! a [`Component`], and a [`Score`] sums answers up.

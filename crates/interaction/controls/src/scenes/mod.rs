@@ -13,7 +13,7 @@
 //!    `crates/page/panels/src/full_page/scenes.rs`. Its line in `web/embed/scenes.js` gives it a poster and an example.
 //!
 //! `quotas` is the smallest example, and `nvl72` is the smallest with a session. `src/tests/scenes.rs` tests every scene
-//! in the list. Mention it in `docs/open/page.md`, `docs/embed/links.md` and the device check (`web/check/checks.js`),
+//! in the list. Mention it in `docs/open/page.md`, `docs/reference/links.md` and the device check (`web/check/checks.js`),
 //! and check its sentences in `src/tests/truth/`.
 
 mod cluster;

@@ -1,4 +1,4 @@
-//! What a host page may ask and is told. docs/embed/element.md describes the messages.
+//! What a host page may ask and is told. docs/reference/messages.md describes the messages.
 
 mod events;
 mod request;

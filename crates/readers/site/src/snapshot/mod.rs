@@ -1,4 +1,4 @@
-//! A cluster's state at one time, read from the output of Slurm's commands or `kubectl`. `docs/cluster/forecasts.md` lists the
+//! A cluster's state at one time, read from the output of Slurm's commands or `kubectl`. `docs/reference/slurm.md` lists the
 //! inputs, and `assumptions.rs` what is assumed.
 //!
 //! `input` converts every form to records with the keys of `scontrol show`, and the other modules only read those.

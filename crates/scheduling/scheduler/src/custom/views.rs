@@ -7,7 +7,7 @@
 //! it to Rhai in `crates/scheduling/scheduler/src/custom/script/api.rs`, to Python in `crates/python/src/views.rs` and
 //! `crates/python/python/switchyard/_native.pyi`, and to JavaScript in `crates/js/src/` and `web/engine/` (`views` for
 //! a field, `scheduler` for a method, and `api.d.ts`). Describe it in `crates/page/view/src/script/fields.rs` for the
-//! editor, and in `docs/teach/schedulers.md`.
+//! editor, and in `docs/reference/scripts.md`.
 
 use std::sync::Arc;
 

@@ -10,7 +10,7 @@ use super::{Multifactor, Order};
 /// Weights by the names of resources in lower case: `cpu`, `mem` (per MiB), `node`, `gres/gpu:a100`, `license/ansys`.
 pub(crate) type ByResource = BTreeMap<String, f64>;
 
-/// Less common priority settings of `slurm.conf`; see cluster/slurm.md. Weights are by resource, as in cpu, mem or gres/gpu.
+/// Less common priority settings of `slurm.conf`; see reference/slurm.md. Weights are by resource, as in cpu, mem or gres/gpu.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]

@@ -103,7 +103,7 @@ impl Branch {
 
 impl History {
     /// Starts recording the history of `world`. It stores a copy every `interval`, and thins out older copies to keep
-    /// at most `most`. `docs/evidence/performance.md` gives the memory cost of a copy.
+    /// at most `most`. `bench/results.md` gives the memory cost of a copy.
     pub fn new(name: &str, world: World, interval: SimDuration, most: usize) -> Self {
         let copies = vec![Checkpoint::new(world.clone())];
         let first = Branch { name: name.into(), left: None, copies, world };

@@ -6,7 +6,7 @@
 //! `crates/simulation/sim/src/world/setup.rs`. Its doc comment describes it to users, so regenerate the manual's tables and schemas.
 //!
 //! A link's key goes in `crates/interaction/link/src/lib.rs`, `crates/interaction/link/src/read.rs`, `crates/interaction/link/src/write.rs`,
-//! `src/navigation/link/` and `docs/embed/links.md`, and in `crates/interaction/link/src/origin.rs` if it changes the scenario.
+//! `src/navigation/link/` and `docs/reference/links.md`, and in `crates/interaction/link/src/origin.rs` if it changes the scenario.
 
 use std::sync::Arc;
 

@@ -6,7 +6,7 @@
 //! file. Parse it in `crates/scheduling/scheduler/src/queue/slurm/settings.rs`, and apply it in that folder. List it in
 //! `crates/interaction/terminal/src/show_config.rs` and `docs/reference/settings.md`. Other keys of
 //! `slurm.conf` go in `crates/readers/site/src/slurm_conf/keys.rs`, `crates/readers/site/src/slurm_conf/read.rs` and
-//! `docs/cluster/slurm.md`.
+//! `docs/reference/slurm.md`.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
