@@ -8,16 +8,18 @@
 //! compressed in the same way.
 //!
 //! A submission has its format version in the attribute `data-switchyard-hand-in`. Its only `<script>` element holds
-//! JSON with `name`, `title` and `labs`, and since version 2, `version`, `id` and `date` (UTC). Since version 3, it may
-//! have a `partner` with a `name` and an `id`. Version 4 only changes the scoring. Each lab has these keys:
+//! JSON with `version`, `name`, `id`, `title`, `date` (UTC), `labs`, and optionally a `partner` with a `name` and an
+//! `id`. Each lab has these keys:
 //!
 //! - **`file`:** The whole lab file, so that checking doesn't depend on the site's labs. It only counts if its rules are those of the
 //!   assigned lab.
 //! - **`attempts`:** Lists of moves, as in a link's `path`.
 //! - **`outcomes`:** For each attempt, its digest and its number of correct answers. Checking ignores them.
-//! - **`times`:** Since version 2: when each attempt was last played, in milliseconds since 1970.
-//! - **`scripts`:** Since version 2: for each challenge, its `step`, the best `script`, its `time`, and whether it `missed`
+//! - **`times`:** When each attempt was last played, in milliseconds since 1970.
+//! - **`scripts`:** For each challenge, its `step`, the best `script`, its `time`, and whether it `missed`
 //!   the goal. A script that missed isn't run again.
+//!
+//! A version 1 submission has no `version`, `id`, `date`, `times` or `scripts`.
 //!
 //! The last line is a checksum of everything before `</script>`. Saving it with other line endings or as UTF-16 doesn't affect
 //! it. Attempts that differ only in predictions are the same run, which is replayed once.
