@@ -1,11 +1,5 @@
 //! Turns a simulated start into an 80% range, based on how far off the forecasts of the previous 60 days were.
 //!
-//! A past forecast is scored as `(real + c) / (predicted + waited + c)`, where `real` and `predicted` are the remaining
-//! waits. If its job is still pending, only a lower bound of the score is known, so the quantiles are Kaplan-Meier
-//! estimates. Dropping those jobs instead would drop the longest waits.
-//!
-//! The steps are:
-//!
 //! 1. Forecast the queue at 48 moments spread over the previous 60 days, with one sample of runtimes each. Large
 //!    clusters use as few as 8 moments to limit the work, and `--effort` raises that limit. If the queues were short,
 //!    up to 144 moments are used.
@@ -13,7 +7,8 @@
 //!    the forecast remaining wait, *a* the time already waited, and *c* is 10 minutes. At least 100 of the jobs must
 //!    have started since.
 //! 3. Take the 10th and 90th percentiles of *r*. A job that is still pending gives only a lower bound for its score, so
-//!    these are Kaplan–Meier estimates. If a percentile isn't reached, the highest score is used.
+//!    these are Kaplan–Meier estimates. Dropping such jobs would drop the longest waits. If a percentile isn't reached,
+//!    the highest score is used.
 //! 4. For each percentile *q*, a job's remaining wait is *q* × (*p* + *a* + *c*) − *c*, or zero if that is negative.
 
 use std::collections::BTreeMap;
