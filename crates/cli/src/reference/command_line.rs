@@ -9,8 +9,11 @@ use crate::{exit, help};
 
 const HEADS: [&str; 2] = ["argument", "meaning"];
 
-/// Help that is longer than this many bytes is printed in full only once.
-const LONG_HELP: usize = 150;
+/// Help that is longer than this many bytes is printed only once.
+const LONG_HELP: usize = 50;
+
+/// The help repeats this for every duration, and the page says it once at the top.
+const BARE_NUMBER: &str = " A bare number means seconds.";
 
 fn arguments(command: &Command) -> impl Iterator<Item = &Arg> {
     command
@@ -27,6 +30,10 @@ fn sentence(text: &str) -> String {
 fn row(arg: &Arg) -> [String; 2] {
     let help = arg.get_long_help().or(arg.get_help()).unwrap().to_string();
     let mut text = help.split("\n\n").map(sentence).collect::<Vec<_>>().join(" ");
+    text = text.replace(BARE_NUMBER, "");
+    if let Some((before, _names)) = text.split_once(" One of ") {
+        text = format!("{before} See [Policies](settings.md#policies).");
+    }
     if arg.get_action().takes_values() {
         if let Some(default) = arg.get_default_values().first() {
             text += &format!(" Default: `{}`.", default.display());
@@ -37,7 +44,9 @@ fn row(arg: &Arg) -> [String; 2] {
         }
     }
     let short = arg.get_short().map(|letter| format!("`-{letter}`, ")).unwrap_or_default();
-    [format!("{short}`{arg}`"), text]
+    let aliases = arg.get_visible_aliases().unwrap_or_default();
+    let aliases: String = aliases.iter().map(|alias| format!(", `--{alias}`")).collect();
+    [format!("{short}`{arg}`{aliases}"), text]
 }
 
 /// `groups` has the names of all shared options under each heading, and `described` the command that first had each row.
@@ -53,18 +62,22 @@ fn section(
     let name = command.get_bin_name().unwrap().trim_start_matches("switchyard ");
     let mut text = format!("### {name}\n\n{about}\n\n`{usage}`\n\n");
     let (shared, own): (Vec<_>, Vec<_>) = arguments(command).partition(|arg| is_shared(arg));
-    if !own.is_empty() {
-        let once = |arg: &Arg| {
-            let [usage, help] = row(arg);
-            let first = described.entry(row(arg)).or_insert_with(|| name.to_owned());
-            match help.split_once(". ") {
-                Some((summary, _)) if first != name && help.len() > LONG_HELP => {
-                    [usage, format!("{summary}. See [{first}](#{}).", first.replace(' ', "-"))]
-                }
-                _ => [usage, help],
-            }
-        };
-        text += &(table(HEADS, own.into_iter().map(once)) + "\n");
+    let (mut rows, mut repeated) = (Vec::new(), BTreeMap::<_, Vec<_>>::new());
+    for arg in own {
+        let [usage, help] = row(arg);
+        let first = described.entry(row(arg)).or_insert_with(|| name.to_owned());
+        if first != name && help.len() > LONG_HELP {
+            let label = arg.get_long().map_or(usage, |long| format!("`--{long}`"));
+            repeated.entry(first.clone()).or_default().push(label);
+        } else {
+            rows.push([usage, help]);
+        }
+    }
+    if !rows.is_empty() {
+        text += &(table(HEADS, rows) + "\n");
+    }
+    for (first, labels) in repeated {
+        text += &format!("As in [{first}](#{}): {}.\n\n", anchor(&first), labels.join(", "));
     }
     let headings: BTreeSet<_> = shared.iter().filter_map(|arg| arg.get_help_heading()).collect();
     let group = |heading: &str| {

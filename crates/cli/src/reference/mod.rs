@@ -8,6 +8,7 @@ mod input_schemas;
 mod json;
 mod schemas;
 
+use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 use std::{env, fs};
 
@@ -105,59 +106,54 @@ fn metrics() {
         };
         let better = metric.better().map_or("", |way| if way == Better::Lower { "lower" } else { "higher" });
         let formula = metric.formula.replace(" x ", " × ").replace(" - ", " − ");
-        [format!("`{}`", metric.key), formula, unit.into(), better.into(), metric.source.into()]
+        [format!("`{}`", metric.key), formula, unit.into(), better.into()]
     };
     let groups = definition::ALL.chunk_by(|_, next| sections.iter().all(|(_, first)| first != next));
     let parts = groups.map(|group| {
         let (name, _) = sections.iter().find(|(_, first)| *first == group[0]).unwrap();
-        (*name, table(["metric", "formula", "unit", "better", "source"], group.iter().map(row)))
+        (*name, table(["metric", "formula", "unit", "better"], group.iter().map(row)))
     });
     let entry = |metric: &Metric| {
-        let key = if metric.key() == metric.id() { String::new() } else { format!("`{}`", metric.key()) };
-        [
-            metric.title(),
-            format!("`{}`", metric.id()),
-            metric.unit().name().into(),
-            metric.definition().into(),
-            key,
-        ]
+        let key = if metric.key() == metric.id() { String::new() } else { format!(" (`{}`)", metric.key()) };
+        let name = format!("{}<br>`{}`{key}", metric.title(), metric.id());
+        [name, metric.unit().name().into(), metric.definition().into()]
     };
-    let registry =
-        table(["name", "ID", "unit", "definition", "key in summaries"], Metric::ALL.iter().map(entry));
+    let registry = table(["name and ID", "unit", "definition"], Metric::ALL.iter().map(entry));
     assert_current("reference/metrics.md", &parts.chain([("registry", registry)]).collect::<Vec<_>>());
 }
 
 #[test]
 fn settings() {
     let front_ends = [
-        (FrontEnd::Replay, "replays"),
+        (FrontEnd::Replay, "Replays"),
         (FrontEnd::Run, "`run`"),
         (FrontEnd::Vary, "`--vary`"),
-        (FrontEnd::WhatIf, "what-if"),
-        (FrontEnd::Page, "form, links"),
+        (FrontEnd::WhatIf, "`--what-if`"),
+        (FrontEnd::Page, "The form and links"),
     ];
     let command_line = text_of("docs/reference/cli.md");
-    let row = |setting: &Setting| {
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for setting in Setting::all() {
         // The shared options come last, after the commands that have a flag of the same name.
         let section = command_line.rsplit("\n### ").find(|text| text.contains(&format!("| `--{setting} <")));
         let heading = section.and_then(|text| text.lines().next()).expect("every setting is a flag");
-        let unsupported = front_ends.iter().filter(|(front_end, _)| !setting.supports(*front_end));
-        let unsupported: Vec<&str> = unsupported.map(|(_, name)| *name).collect();
-        [
-            format!("`{setting}`"),
-            format!("[{heading}](cli.md#{})", anchor(heading)),
-            format!("`{}`", setting.example),
-            unsupported.join(", "),
-        ]
-    };
-    let all = table(["setting", "described under", "example", "not supported in"], Setting::all().map(row));
-    assert_current("reference/settings.md", &[("settings", all)]);
+        groups.entry(heading).or_default().push(format!("`{setting}`"));
+    }
+    let groups = groups
+        .into_iter()
+        .map(|(heading, names)| [format!("[{heading}](cli.md#{})", anchor(heading)), names.join(", ")]);
+    let unsupported = front_ends.map(|(front_end, name)| {
+        let settings = Setting::all().filter(|setting| !setting.supports(front_end));
+        [name.to_owned(), settings.map(|setting| format!("`{setting}`")).collect::<Vec<_>>().join(", ")]
+    });
+    let tables =
+        [table(["described under", "settings"], groups), table(["where", "not supported"], unsupported)];
+    assert_current("reference/settings.md", &[("settings", tables.join("\n"))]);
 }
 
 #[test]
 fn invariants_and_rules() {
-    let invariants = Invariant::ALL
-        .map(|one| [format!("`{}`", one.word()), format!("{}<br>`{}`", one.statement(), one.formula())]);
+    let invariants = Invariant::ALL.map(|one| [format!("`{}`", one.word()), one.statement().into()]);
     let rules = Sabotage::ALL.map(|one| [format!("`{}`", one.word()), one.rule().into()]);
     let parts = [
         ("invariants", table(["invariant", "statement"], invariants)),
@@ -172,7 +168,7 @@ fn keys_and_terminal_commands() {
     let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
     let tools = switchyard_terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
     let parts = [("keys", table(["key", "effect"], keys)), ("camera", table(["input", "effect"], camera))];
-    assert_current("open/page.md", &parts);
+    assert_current("reference/keys.md", &parts);
     let options = switchyard_terminal::options_of_commands()
         .map(|(name, all)| [format!("`{name}`"), format!("`{}`", all.join("`, `"))]);
     let parts = [
@@ -191,5 +187,5 @@ fn silent_faults_and_the_guard_s_examples() {
         &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))],
     );
     let examples = crate::incident::guard::allowed().into_iter().map(|(_, example)| [format!("`{example}`")]);
-    assert_current("teach/incidents.md", &[("examples", table(["example"], examples))]);
+    assert_current("teach/agents.md", &[("examples", table(["example"], examples))]);
 }

@@ -79,8 +79,6 @@ fn output_keys() {
         ("backtest", "/definitions/backtest"),
         ("score", "/definitions/score"),
         ("inspect", "/definitions/inspect"),
-        ("profile", "/definitions/profile"),
-        ("dump", "/definitions/dump"),
     ];
     assert_tables("reference/metrics.md", &root, &tables);
     assert_tables("reference/scenario.md", &root, &[("baseline", "/definitions/baseline")]);

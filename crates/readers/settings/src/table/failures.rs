@@ -80,7 +80,8 @@ pub static RESTART: Setting = Setting {
 
 pub static REPAIR: Setting = Setting {
     help: "How long a failed node is down: typical, a duration such as 0 or 4h, or median:DURATION\n\n\
-           The default, typical, has a median of 20 hours and a long tail; with --fault-trace, it uses the recorded times. 0 \
+           The default, typical, has a median of 20 hours and a long tail; with --fault-trace, it uses the recorded times, \
+           and can also be written as recorded. 0 \
            replaces failed nodes immediately, and is the default in a replay of a single job that needs every node. A bare number \
            means seconds.",
     example: "median:1h",
