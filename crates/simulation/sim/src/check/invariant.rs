@@ -52,10 +52,6 @@ macro_rules! invariants {
                 match self { $(Invariant::$variant => $statement),+ }
             }
 
-            /// The invariant as a formula.
-            pub const fn formula(self) -> &'static str {
-                match self { $(Invariant::$variant => $formula),+ }
-            }
         }
     };
 }
