@@ -51,6 +51,11 @@ fn the_example_in_the_manual() -> Result<(), switchyard::Error> {
     let mut cluster = simulation.cluster()?;
     cluster.advance("10min")?;
     cluster.inject(switchyard::json!({"crash_node": "n3"}))?;
+
+    assert_eq!(json!(cluster.state().simulated_s), json!(600.0));
+    cluster.advance("1min")?;
+    let states = column(&cluster.nodes(), "state");
+    assert_eq!([&states[2], &states[3]], ["up", "down"]);
     Ok(())
 }
 
