@@ -1,4 +1,4 @@
-//! Laws that hold across the settings, tested on seeded random cases. `docs/evidence/laws.md` states them.
+//! Laws that hold across the settings, tested on seeded random cases. `tests/laws.md` states them.
 //!
 //! `SWITCHYARD_TEST_SCALE=50` runs 50 times as many cases as the full check, and `SWITCHYARD` names another build of the command to test.
 
