@@ -189,10 +189,7 @@ mod tests {
             line(TOPICS.iter().find(|topic| topic.0 == name).unwrap(), Some(&filters)).unwrap_err()
         };
         insta::assert_snapshot!(refusal("queue", json!({ "user": "ada -a" })), @"the filter user takes one word or number");
-        assert_eq!(
-            refusal("queue", json!({ "host": "n01" })),
-            "queue has no filter \"host\"; it has [job, user, account, state, nodes]"
-        );
+        insta::assert_snapshot!(refusal("queue", json!({ "host": "n01" })), @r#"queue has no filter "host"; it has [job, user, account, state, nodes]"#);
         insta::assert_snapshot!(refusal("logs", json!({ "lines": 3 })), @"logs needs the filter host");
     }
 }

@@ -62,10 +62,11 @@ mod tests {
     fn a_shard_round_trips() {
         assert_eq!("2/3".parse::<Shard>().unwrap().to_string(), "2/3");
         let said = |text: &str| text.parse::<Shard>().unwrap_err();
-        assert_eq!(said("0/3"), "shards are numbered from 1: expected 1/3 to 3/3, found \"0/3\"");
-        assert!(said("4/3").starts_with("shards are numbered from 1"));
-        for text in ["3", "1/0", "a/b", "1/2/3", ""] {
-            assert!(said(text).starts_with("expected I/N"), "{text}");
+        insta::assert_snapshot!(said("0/3"), @r#"shards are numbered from 1: expected 1/3 to 3/3, found "0/3""#);
+        assert_eq!(said("4/3"), said("0/3").replace("0/3", "4/3"));
+        insta::assert_snapshot!(said("3"), @r#"expected I/N, such as 1/4 for the first of four shards, found "3""#);
+        for text in ["1/0", "a/b", "1/2/3", ""] {
+            assert_eq!(said(text), said("3").replace('3', text));
         }
     }
 }

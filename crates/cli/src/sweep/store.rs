@@ -187,10 +187,8 @@ mod tests {
         let output = scratch("locked.csv");
         let path = output.path();
         let first = Store::open(&output, &expected()).unwrap();
-        let second = Store::open(&output, &expected()).err().unwrap().to_string();
-        assert!(second.ends_with(
-            "is being written by another sweep; wait for it to finish, or choose a different file"
-        ));
+        let second = Store::open(&output, &expected()).err().unwrap();
+        assert!(matches!(second, Failure::Table(TableError::Locked { .. })), "{second}");
         drop(first);
         assert!(Store::open(&output, &expected()).is_ok());
         std::fs::remove_file(path).unwrap();

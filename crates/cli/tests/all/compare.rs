@@ -1,6 +1,6 @@
 //! `switchyard compare`: published means, paired differences, small-sample warnings and errors.
 
-use crate::common::{figures, scratch, switchyard};
+use crate::common::{error_in, figures, scratch, switchyard};
 use serde_json::Value;
 use switchyard_test_data::trace_path;
 
@@ -75,9 +75,17 @@ fn too_few_seeds_get_a_warning() {
         // The sentences are wrapped to the terminal's width.
         said.out.replace('\n', " ")
     };
-    assert!(said(&[]).contains("This is only one seed, "), "{}", said(&[]));
-    assert!(said(&[]).contains("--seeds 0..9 for ten workloads"));
-    assert!(said(&["--seeds", "0..2"]).contains("With 3 workloads, the intervals are rough"));
+    let (one, three) = (said(&[]), said(&["--seeds", "0..2"]));
+    let caution = |seeds| {
+        let policies = ["--policies", "seed-lab-off,seed-lab-easy", "--seeds", seeds];
+        figures(&[&LAB[..], &policies].concat())["caution"].take()
+    };
+    let cautions = [caution("0"), caution("0..2")];
+    let cautions = cautions.each_ref().map(|caution| caution.as_str().unwrap());
+    insta::assert_snapshot!(cautions[0], @"This is only one seed, and another seed could change the outcome. Add --seeds 0..9 for ten workloads of the same kind.");
+    insta::assert_snapshot!(cautions[1], @"With 3 workloads, the intervals are rough estimates, and a policy could win all 3 by chance. Use 5 or more, for example --seeds 0..9 for ten workloads of the same kind.");
+    assert!(one.contains(cautions[0]) && three.contains(cautions[1]), "{one}\n{three}");
+    assert_eq!(caution("0..4"), Value::Null);
     let many = said(&["--seeds", "0..4"]);
     assert!(!many.contains("only one seed") && !many.contains("rough estimates"), "{many}");
     assert!(many.contains("b/w/e counts") && many.contains("5/0/0"));
@@ -94,11 +102,12 @@ fn a_trace_is_cut_into_parts_of_its_own_jobs() {
     assert_eq!(jobs, [333, 333, 334, 333, 333, 334]);
     assert_eq!(page["runs"][1]["slice"], 2);
     let whole = switchyard(&["compare", &trace, "--procs", "100", "--policies", "easy,fcfs"]);
-    assert!(whole.out.contains("This is only one trace, "), "{}", whole.out);
+    let caution = &figures(&["compare", &trace, "--procs", "100", "--policies", "easy,fcfs"])["caution"];
+    insta::assert_snapshot!(caution.as_str().unwrap(), @"This is only one trace, and jobs from a different week could change the outcome. Add --slices 10 to compare on ten slices of the trace.");
+    assert!(whole.out.replace('\n', " ").contains(caution.as_str().unwrap()), "{}", whole.out);
     assert!(whole.out.contains("--slices 10"));
     let seeds = switchyard(&["compare", &trace, "--policies", "easy,fcfs", "--seeds", "0..9"]);
-    assert_eq!(seeds.code, 2);
-    assert!(seeds.err.contains("to split a trace into several workloads, use --slices"), "{}", seeds.err);
+    insta::assert_snapshot!(seeds.error(2), @"error: --seeds requires --generate or --mix; to split a trace into several workloads, use --slices, as in --slices 10");
     let many = switchyard(&["compare", &trace, "--policies", "easy,fcfs", "--slices", "1001"]);
     assert_eq!(many.code, 2);
     insta::assert_snapshot!(many.err.lines().last().unwrap(), @"error: can't split 1000 jobs into 1001 slices; --slices must be at most 1000");
@@ -139,25 +148,17 @@ fn mistakes_get_an_error_message() {
     let said = |more: &[&str]| {
         let said = switchyard(&[&LAB[..], more].concat());
         assert_eq!((said.code, &*said.out), (2, ""), "{}", said.err);
-        said.err
+        error_in(&said.err)
     };
-    let last = |text: String| text.lines().last().unwrap_or_default().to_owned();
-    insta::assert_snapshot!(last(said(&["--policies", "easy"])), @"error: a comparison needs at least two policies, but only easy was given");
-    insta::assert_snapshot!(last(said(&["--policies", "easy,easy+order=fifo"])), @"error: the policy easy is listed twice");
-    assert!(said(&["--policies", "easy,eazy"]).contains("unknown policy \"eazy\"; choose one of fcfs,"));
-    for option in ["--policies", "--policy"] {
-        assert!(said(&[option, "backfill"]).contains("use easy for backfill and fcfs for none"), "{option}");
-    }
-    assert!(
-        said(&["--policies", "easy,fcfs+sjf"])
-            .contains("invalid modifier \"sjf\" in the policy \"fcfs+sjf\"; expected NAME+KEY=VALUE")
-    );
-    assert!(said(&["--policies", "easy,slurm-conf"]).contains("the slurm-conf policy requires a slurm.conf"));
-    assert!(
-        said(&["--policies", "slurm,easy", "--param", "bf_window=60"])
-            .contains("which policy easy does not use")
-    );
-    assert!(said(&["--policies", "slurm,easy", "--seeds", "9..0"]).contains("a range must be ascending"));
+    insta::assert_snapshot!(said(&["--policies", "easy"]), @"error: a comparison needs at least two policies, but only easy was given");
+    insta::assert_snapshot!(said(&["--policies", "easy,easy+order=fifo"]), @"error: the policy easy is listed twice");
+    insta::assert_snapshot!(said(&["--policies", "easy,eazy"]), @r#"error: invalid value 'eazy' for '--policies <NAME,...>': unknown policy "eazy"; choose one of fcfs, easy, slurm, kueue, volcano, kai. Less common policies: sjf, easy-machine, easy-aggregate, conservative, conservative-replan, conservative-machine, multifactor-v01-strict, multifactor-v01-easy, multifactor-strict, multifactor-easy, multifactor-slurm, kubernetes, kubernetes-pack, kube-scheduler, kube-scheduler-pack, first-fit-fifo, first-fit-random, first-fit-largest, first-fit-preempt, slurm-block, slurm-tree, volcano-binpack, srtf, rr, priority"#);
+    insta::assert_snapshot!(said(&["--policies", "backfill"]), @r#"error: invalid value 'backfill' for '--policies <NAME,...>': unknown policy "backfill"; use easy for backfill and fcfs for none, or choose one of fcfs, easy, slurm, kueue, volcano, kai. Less common policies: sjf, easy-machine, easy-aggregate, conservative, conservative-replan, conservative-machine, multifactor-v01-strict, multifactor-v01-easy, multifactor-strict, multifactor-easy, multifactor-slurm, kubernetes, kubernetes-pack, kube-scheduler, kube-scheduler-pack, first-fit-fifo, first-fit-random, first-fit-largest, first-fit-preempt, slurm-block, slurm-tree, volcano-binpack, srtf, rr, priority"#);
+    insta::assert_snapshot!(said(&["--policy", "backfill"]), @r#"error: invalid value "backfill" for --policy: unknown policy "backfill"; use easy for backfill and fcfs for none, or choose one of fcfs, easy, slurm, kueue, volcano, kai. Less common policies: sjf, easy-machine, easy-aggregate, conservative, conservative-replan, conservative-machine, multifactor-v01-strict, multifactor-v01-easy, multifactor-strict, multifactor-easy, multifactor-slurm, kubernetes, kubernetes-pack, kube-scheduler, kube-scheduler-pack, first-fit-fifo, first-fit-random, first-fit-largest, first-fit-preempt, slurm-block, slurm-tree, volcano-binpack, srtf, rr, priority"#);
+    insta::assert_snapshot!(said(&["--policies", "easy,fcfs+sjf"]), @r#"error: invalid value 'fcfs+sjf' for '--policies <NAME,...>': invalid modifier "sjf" in the policy "fcfs+sjf"; expected NAME+KEY=VALUE, such as easy+order=shortest"#);
+    insta::assert_snapshot!(said(&["--policies", "easy,slurm-conf"]), @"error: the slurm-conf policy requires a slurm.conf (--slurm-conf FILE)");
+    insta::assert_snapshot!(said(&["--policies", "slurm,easy", "--param", "bf_window=60"]), @"error: bf_window is a parameter of Slurm's schedulers, which policy easy does not use; choose the slurm discipline");
+    insta::assert_snapshot!(said(&["--policies", "slurm,easy", "--seeds", "9..0"]), @r#"error: invalid value '9..0' for '--seeds <SEEDS>': a range must be ascending with a positive step, such as 60..600:60, found "9..0""#);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! `switchyard convert` and `switchyard generate`: files in, files out.
 
-use crate::common::{file, scratch, switchyard, switchyard_with};
+use crate::common::{error_in, file, lines_with, scratch, switchyard, switchyard_with};
 use switchyard_test_data::trace_path;
 
 const TINY: &str = "; MaxProcs: 4\n\
@@ -71,8 +71,7 @@ fn generated_jobs_are_those_that_are_replayed() {
 fn table_columns_can_be_named() {
     let table = "when,how long,who,size\n2020-01-01 00:00:10,600,ann,4\n2020-01-01 00:00:00,300.5,bob,2\n";
     let refused = switchyard_with(&["convert", "-"], table);
-    assert_eq!(refused.code, 3);
-    assert!(refused.err.contains("map them with --columns submit=COLUMN,runtime=COLUMN,"), "{}", refused.err);
+    insta::assert_snapshot!(refused.error(3), @r#"error: standard input, line 1: the columns of this table are not recognized; rename them in the header to submit, runtime, and procs or gpus; found "when,how long,who,size". You can also map them with --columns submit=COLUMN,runtime=COLUMN,procs=COLUMN"#);
     let columns = "submit=when,runtime=how long,user=who,procs=size";
     let said = switchyard_with(&["convert", "-", "--columns", columns, "--to", "swf"], table);
     assert_eq!(said.code, 0, "{}", said.err);
@@ -80,19 +79,18 @@ fn table_columns_can_be_named() {
     assert!(said.out.contains("\n2 0 -1 300.5 2 -1 -1 2 -1 -1 -1 1 -1 "), "{}", said.out);
     let wrong =
         switchyard_with(&["convert", "-", "--columns", "submit=When,runtime=how long,procs=size"], table);
-    assert!(wrong.err.contains("the columns are when, how long, who, size"), "{}", wrong.err);
+    insta::assert_snapshot!(error_in(&wrong.err), @r#"error: standard input: invalid column setting "submit=When": the columns are when, how long, who, size"#);
     let wrong = switchyard_with(&["convert", "-", "--columns", "begin=when"], table);
-    assert!(wrong.err.contains("the field must be one of id, submit, runtime,"), "{}", wrong.err);
+    insta::assert_snapshot!(error_in(&wrong.err), @r#"error: standard input: invalid column setting "begin=when": the field must be one of id, submit, runtime, start, end, limit_minutes, limit, nodes, tasks, cpus, procs, gpus, memory_mib, tres, gang, priority, user, account, partition, qos, qos_factor, status, wait, profile, segment, switches, fewest_nodes"#);
 }
 
 #[test]
 fn errors_suggest_a_fix() {
     let tiny = file("convert_mistakes.swf", TINY);
     let said = switchyard(&["convert", &tiny, "--to", "xml"]);
-    assert_eq!(said.code, 2);
-    assert!(said.err.contains("unknown output format \"xml\"; choose one of swf, csv, json"), "{}", said.err);
+    insta::assert_snapshot!(said.error(2), @r#"error: invalid value 'xml' for '--to <FORMAT>': unknown output format "xml"; choose one of swf, csv, json"#);
     let said = switchyard(&["convert", &tiny, "--from", "slurm"]);
-    assert!(said.err.contains("choose one of swf, sacct, batsim, csv, json"), "{}", said.err);
+    insta::assert_snapshot!(error_in(&said.err), @r#"error: invalid value 'slurm' for '--from <FORMAT>': unknown format "slurm"; choose one of swf, sacct, batsim, csv, json"#);
     let said = switchyard(&["convert", &tiny, "-o", "no-such-folder/out.swf"]);
     assert_eq!(said.code, 4);
     assert!(said.err.contains("can't write no-such-folder/out.swf"), "{}", said.err);
@@ -125,10 +123,9 @@ fn workloads_can_be_cut_loaded_and_shaken() {
     assert!(waits(&["--load", "1.5"]) > 1.5 * waits(&[]));
     assert!(waits(&["--load", "30%"]) < 0.5 * waits(&[]));
     let said = switchyard(&["generate", "yard:10:1", "--slice", "10d..20d"]);
-    assert_eq!(said.code, 2);
-    assert!(said.err.contains("has no jobs in the slice"), "{}", said.err);
+    insta::assert_snapshot!(said.error(2), @"error: yard:10:1 has no jobs in the slice 864000s..1728000s: its 10 jobs were submitted within 40.9 s");
     let said = switchyard(&["generate", "yard:10:1", "--load", "-1"]);
-    assert!(said.err.contains("the load must be a factor"), "{}", said.err);
+    insta::assert_snapshot!(error_in(&said.err), @r#"error: invalid value "-1" for --load: the load must be a factor (1.2 for 20% more) or a percentage of the CPUs (90%) or GPUs (90%gpu), above 0 and at most 1000 or 100000%; found "-1""#);
 }
 
 /// Given an sacct dump and a slurm.conf, unknown time limits default to the partition's.
@@ -147,13 +144,15 @@ fn a_dump_gets_the_limits_of_its_partitions() {
     );
     let replay = ["replay", &dump, "--slurm-conf", &conf, "--json"];
     let refused = switchyard(&replay);
-    assert_eq!(refused.code, 3);
-    assert!(refused.err.contains("line 4, field 3 (Start): expected a time"), "{}", refused.err);
+    insta::assert_snapshot!(refused.error(3), @r#"error: convert_dump.txt, line 4, field 3 (Start): expected a time like 2016-12-22T07:15:12, found "yesterday"; fix the row, or use --skip-damaged to skip malformed rows"#);
     let said = switchyard(&[&replay[..], &["--skip-damaged", "--keep-running"]].concat());
     assert_eq!(said.code, 0, "{}", said.err);
-    assert!(said.err.contains("Skipped 1 row: damaged (line 4, \""), "{}", said.err);
-    assert!(said.err.contains("1 job: still running when the trace was exported;"), "{}", said.err);
-    assert!(said.err.contains("1 job has no time limit, so it gets its partition's limit."), "{}", said.err);
+    insta::assert_snapshot!(lines_with(&said.err, "line 4"), @r#"Skipped 1 row: damaged (line 4, "convert_dump.txt, line 4, field 3 (Start): expected a time like 2016-12-22T07:15:12, found "yesterday"")."#);
+    insta::assert_snapshot!(lines_with(&said.err, "1 job"), @"
+    1 job: no time limit in the trace; the runtime (at least 1 s) is used unless the partition sets a limit (line 2).
+    1 job: still running when the trace was exported; the runtime so far is used (censored) (line 3).
+    1 job has no time limit, so it gets its partition's limit.
+    ");
     let figures: serde_json::Value = serde_json::from_str(&said.out).unwrap();
     assert_eq!(figures["jobs"], 2);
 }

@@ -1,7 +1,7 @@
 //! What is assumed when a trace doesn't describe its jobs' nodes or its cluster.
 #![allow(clippy::unwrap_used)]
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{figures, file, sentences_with, switchyard};
 
 const TWO_DGX: [&str; 6] = ["--hardware", "dgx-h100", "--nodes", "2", "--policy", "fcfs"];
 
@@ -16,7 +16,8 @@ fn gpus_go_on_the_fewest_nodes_unless_the_trace_has_tasks() {
     let wait = |path: &str| figures(&[&["replay", path], &TWO_DGX[..]].concat())["max_wait_s"].take();
     let totals = file("fewest.csv", "submit,runtime,gpus\n0,600,5\n0,600,5\n0,600,6\n");
     assert_eq!(wait(&totals), 600.0);
-    assert!(switchyard(&[&["replay", &totals], &TWO_DGX[..]].concat()).err.contains("on the fewest nodes"));
+    let notes = switchyard(&[&["replay", &totals], &TWO_DGX[..]].concat()).err;
+    insta::assert_snapshot!(sentences_with(&notes, "fewest nodes"), @"The trace has no node counts, so each job's GPUs go on the fewest nodes that hold them.");
     for format in ["csv", "json"] {
         let converted = switchyard(&["convert", &totals, "--to", format]).out;
         assert_eq!(wait(&file(&format!("fewest-converted.{format}"), &converted)), 600.0, "{format}");

@@ -9,7 +9,7 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
 use switchyard_view::cluster_builder::ClusterBuilder;
 
-use crate::common::{figures, file, scratch, switchyard};
+use crate::common::{figures, file, scratch, sentences_with, switchyard};
 
 /// On one node, job 2 waits an hour for the event to end, and job 3 two hours for the reservation.
 const JOBS: &str = "JobID|Submit|Start|Elapsed|Timelimit|NNodes|NCPUS|State
@@ -50,11 +50,15 @@ fn a_replay_finds_the_files_in_three_ways() {
 fn a_policy_that_ignores_reservations_says_so() {
     let [jobs, events, reservations, _] = &paths("downtime-kubernetes");
     for command in [["replay", "--policy", "kueue"], ["compare", "--policies", "easy,kueue"]] {
-        let warns = |file: &str| {
+        let notes = |file: &str| {
             let said = switchyard(&[&command[..], &[jobs, file]].concat());
-            (said.out + &said.err).contains("The kueue policy ignores the site's reservations")
+            said.out + &said.err
         };
-        assert!(warns(reservations) && !warns(events), "{command:?}");
+        let warning = sentences_with(&notes(reservations), "kueue policy");
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(warning, @"The kueue policy ignores the site's reservations, so its jobs may start too early.");
+        }
+        assert!(!notes(events).replace('\n', " ").contains(&warning), "{command:?}");
     }
 }
 

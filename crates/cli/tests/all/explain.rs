@@ -1,6 +1,6 @@
 //! `switchyard explain`: the same schedule as `replay`, stopped at one moment.
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{error_in, figures, file, lines_with, switchyard};
 use serde_json::json;
 
 /// A trace for four CPUs. At 130, job 1 holds three until 160 at the latest, job 2 needs all four for 60 s,
@@ -31,9 +31,8 @@ fn a_pending_job_gets_a_reason_and_a_start_time() {
     let third = told("3", "124");
     assert_eq!(third["slurm_code"], "Priority");
     assert_eq!(third["ahead"], json!([2]));
-    let remedy = third["would_start_it"].as_str().unwrap();
-    assert!(remedy.starts_with("Job 2 has to start first. With a time limit of "), "{remedy}");
-    assert!(third["reason"].as_str().unwrap().starts_with("Fits, but could delay job 2"), "{third}");
+    insta::assert_snapshot!(third["would_start_it"].as_str().unwrap(), @"Job 2 has to start first. With a time limit of 36 s or less, this job would have started by now.");
+    insta::assert_snapshot!(third["reason"].as_str().unwrap(), @"Fits, but could delay job 2.");
     assert_eq!(third["last_pass_s"], 120.0);
 }
 
@@ -60,20 +59,27 @@ fn text_output_uses_sentences() {
     let trace = file("explain-table.swf", QUEUE);
     let said = switchyard(&["explain", "2", "--at", "130", &trace, "--procs", "4", "--policy", "easy"]);
     assert_eq!(said.code, 0, "{}", said.err);
-    for line in [
-        "asks for         4 tasks of 1 CPU, for 60 s (1 min)",
-        "state            waiting",
-        "reason           Needs 4 CPUs; none are free.",
-        "would start it   Running jobs have to finish and free up resources.",
-        "Slurm's code     Resources",
-        "predicted start  160 s (00:01:00 after the first submission)",
-        "  as long as     every job runs to its time limit and no later job overtakes",
-        "  on             n1, n2, n3, n4",
-        "  after          jobs 4, 1",
-        "ahead of it      none",
-    ] {
-        assert!(said.out.contains(line), "{line}:\n{}", said.out);
-    }
+    insta::assert_snapshot!(said.out, @"
+    job              2
+    at               130 s (00:00:30 after the first submission)
+    policy           easy
+    asks for         4 tasks of 1 CPU, for 60 s (1 min)
+    submitted        110 s (00:00:10 after the first submission)
+    state            waiting
+    waited so far    20 s
+    last pass        125 s (00:00:25 after the first submission)
+    reason           Needs 4 CPUs; none are free.
+    evidence         No CPU is free.
+    would start it   Running jobs have to finish and free up resources.
+    Slurm's code     Resources
+    predicted start  160 s (00:01:00 after the first submission)
+      as long as     every job runs to its time limit and no later job overtakes
+                     this one; it may start earlier if jobs finish sooner
+    reservation      160 s (00:01:00 after the first submission)
+      on             n1, n2, n3, n4
+      after          jobs 4, 1
+    ahead of it      none
+    ");
 }
 
 #[test]
@@ -131,7 +137,7 @@ fn tasks_of_arrays_are_named_as_squeue_shows_them() {
     let at = |job| switchyard(&["explain", job, "--at", "+10", &trace, "--policy", "easy", "--json"]);
     assert!(at("100_1").out.contains("\"job\": 101,") && at("100_2").out.contains("\"job\": 100,"));
     let unknown = at("100_3");
-    assert!(unknown.code == 2 && unknown.err.contains("job 100_3 not found in explain-array.txt"));
+    insta::assert_snapshot!(unknown.error(2), @"error: job 100_3 not found in explain-array.txt, whose job IDs range from 100 to 101; a replay leaves out skipped rows, such as jobs that never ran");
 }
 
 /// For a trace with dates, both the arguments and the output use dates.
@@ -142,10 +148,12 @@ fn moments_can_be_dates() {
     let trace = file("explain-dates.csv", jobs);
     let args = ["explain", "2", &trace, "--nodes", "1", "--cpus", "8", "--policy", "easy"];
     let said = switchyard(&[&args[..], &["--at", "2026-03-01T10:05"]].concat()).out;
-    assert!(said.contains("predicted start  2026-03-01 10:10:00 (00:10:00 after"), "{said}");
+    insta::assert_snapshot!(lines_with(&said, "10:10:00"), @"
+    predicted start  2026-03-01 10:10:00 (00:10:00 after the first submission)
+    reservation      2026-03-01 10:10:00 (00:10:00 after the first submission)
+    ");
     let early = switchyard(&[&args[..], &["--at", "2026-02-28"]].concat());
-    assert_eq!(early.code, 2);
-    assert!(early.err.contains("is before the first submission"), "{}", early.err);
+    insta::assert_snapshot!(early.error(2), @"error: 2026-02-28 00:00:00 is before the first submission at 2026-03-01 10:00:00; use --at +SECS for a time relative to it");
 }
 
 #[test]
@@ -154,14 +162,11 @@ fn mistakes_get_an_error_message() {
     let said = |args: &[&str]| {
         let said = switchyard(&[&["explain"], args, &[&trace, "--policy", "easy"]].concat());
         assert_eq!((said.code, said.out.as_str()), (2, ""), "{}", said.err);
-        said.err
+        error_in(&said.err)
     };
-    assert!(
-        said(&["7", "--at", "130"])
-            .contains("job 7 not found in explain-mistakes.swf, whose job IDs range from 1 to 4")
-    );
-    assert!(said(&["1", "--at", "99"]).contains("99 s is before the first submission at 100 s"));
-    assert!(said(&["1", "--at", "noon"]).contains("expected seconds on the trace's clock"));
+    insta::assert_snapshot!(said(&["7", "--at", "130"]), @"error: job 7 not found in explain-mistakes.swf, whose job IDs range from 1 to 4; a replay leaves out skipped rows, such as jobs that never ran");
+    insta::assert_snapshot!(said(&["1", "--at", "99"]), @"error: 99 s is before the first submission at 100 s; use --at +SECS for a time relative to it");
+    insta::assert_snapshot!(said(&["1", "--at", "noon"]), @"error: invalid value 'noon' for '--at <TIME>': expected seconds on the trace's clock (3600), a duration after the first submission (+1h), or a date (2026-03-01T14:30)");
     assert!(said(&["1"]).contains("--at <TIME>"));
 }
 
@@ -179,10 +184,8 @@ fn the_advised_time_limit_allows_for_rounding_and_checkpoints() {
                     .concat(),
             )
         };
-        assert!(
-            explain(3_600)["would_start_it"].as_str().unwrap().contains("of 50 min or less"),
-            "{flags:?}"
-        );
+        let advice = explain(3_600)["would_start_it"].take();
+        assert!(advice.as_str().unwrap().contains(" 50 min "), "{flags:?}: {advice}");
         assert_eq!(explain(3_000)["start_s"], 600.0, "{flags:?}");
     }
 }

@@ -1,6 +1,6 @@
 //! `switchyard sweep --vary` with cluster sizes and sites.
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{error_in, figures, file, lines_with, switchyard};
 
 /// Runs the command and returns a function that looks up a CSV column by name.
 fn table(args: &[&str]) -> impl Fn(&str) -> Vec<String> + use<> {
@@ -70,23 +70,24 @@ fn generators_that_size_jobs_per_cluster_get_a_note() {
     let said =
         switchyard(&["sweep", "--generate", "poisson:50:1", "--policy", "easy", "--vary", "procs=64,128"]);
     assert_eq!(said.code, 0);
-    assert!(said.err.contains("poisson sizes its jobs for each cluster"), "{}", said.err);
+    let note = lines_with(&said.err, "poisson");
+    insta::assert_snapshot!(note, @"poisson sizes its jobs for each cluster, so the jobs differ between runs. To use the same jobs everywhere, save them with `switchyard generate` and sweep that file.");
     let lab = ["sweep", "--generate", "seed-lab:50:1", "--policy", "easy", "--vary", "procs=64,128"];
-    assert!(!switchyard(&lab).err.contains("sizes its jobs"));
+    assert!(!switchyard(&lab).err.contains(note.split_once("poisson").unwrap().1));
 }
 
 #[test]
 fn invalid_clusters_are_refused() {
-    let refused = |more: &[&str], expected: &str| {
+    let refused = |more: &[&str]| {
         let said = switchyard(&[&["sweep", "--generate", "yard:9:1", "--policy", "easy"], more].concat());
         assert_eq!((said.code, &*said.out), (2, ""), "{more:?}: {}", said.err);
-        assert!(said.err.contains(expected), "{more:?}: {}", said.err);
+        error_in(&said.err)
     };
-    refused(&["--vary", "nodes=2,4"], "--nodes requires --cpus");
-    refused(&["--vary", "cpus=2,4"], "are per node, so they require --nodes");
-    refused(&["--vary", "procs=2,4", "--nodes", "3", "--cpus", "1"], "each describe the whole cluster");
-    refused(&["--vary", "procs=0,4"], "\"0\" for --vary procs: enter a whole number of at least 1");
-    refused(&["--vary", "procs=4,8", "--procs", "2"], "procs is set by both --vary and --procs");
-    refused(&["--vary", "procs=100000..1000000:1000"], "use fewer or smaller clusters");
-    refused(&["--vary", "fleet=yard,yrd"], "unknown cluster \"yrd\"");
+    insta::assert_snapshot!(refused(&["--vary", "nodes=2,4"]), @"error: --nodes requires --cpus, the number of CPUs per node, as in --nodes 16 --cpus 8, or a preset such as --hardware dgx-h100");
+    insta::assert_snapshot!(refused(&["--vary", "cpus=2,4"]), @"error: --cpus and --gpus are per node, so they require --nodes");
+    insta::assert_snapshot!(refused(&["--vary", "procs=2,4", "--nodes", "3", "--cpus", "1"]), @"error: --fleet, --procs and --nodes each describe the whole cluster; use only one of them");
+    insta::assert_snapshot!(refused(&["--vary", "procs=0,4"]), @r#"error: invalid value "0" for --vary procs: enter a whole number of at least 1"#);
+    insta::assert_snapshot!(refused(&["--vary", "procs=4,8", "--procs", "2"]), @"error: procs is set by both --vary and --procs; remove one of them");
+    insta::assert_snapshot!(refused(&["--vary", "procs=100000..1000000:1000"]), @"error: the clusters in this sweep have 495550000 nodes in total, and the limit is 4194304; use fewer or smaller clusters");
+    insta::assert_snapshot!(refused(&["--vary", "fleet=yard,yrd"]), @r#"error: unknown cluster "yrd"; use one of yard, seed-lab, k8s-lab, k8s-lab-homogeneous, or the path of a cluster description file"#);
 }

@@ -28,15 +28,8 @@ fn three_jobs(name: &str) -> String {
 #[test]
 fn a_headline_says_who_loses() {
     let jobs = three_jobs("who-loses.csv");
-    assert_eq!(
-        headline("replay --nodes 2 --cpus 8 --gpus 8 --policy fcfs", &[&jobs]),
-        "Under fcfs, a job waits 2.7 h on average, and 4 h at most. Jobs with 1 GPU wait longest: 4 h on average."
-    );
-    assert_eq!(
-        headline("compare --nodes 2 --cpus 8 --gpus 8 --policies fcfs,fcfs+order=shortest", &[&jobs]),
-        "Waits are shortest under fcfs+order=shortest: 20 min on average, compared with 2.7 h under fcfs. But under \
-         fcfs+order=shortest, jobs with over 8 GPUs wait 1 h instead of 0 s."
-    );
+    insta::assert_snapshot!(headline("replay --nodes 2 --cpus 8 --gpus 8 --policy fcfs", &[&jobs]), @"Under fcfs, a job waits 2.7 h on average, and 4 h at most. Jobs with 1 GPU wait longest: 4 h on average.");
+    insta::assert_snapshot!(headline("compare --nodes 2 --cpus 8 --gpus 8 --policies fcfs,fcfs+order=shortest", &[&jobs]), @"Waits are shortest under fcfs+order=shortest: 20 min on average, compared with 2.7 h under fcfs. But under fcfs+order=shortest, jobs with over 8 GPUs wait 1 h instead of 0 s.");
 }
 
 /// Job 2 evicts job 1 at 100 s and runs from 180 s to 480 s, and job 1 ends at 1,080 s. Without that, they end at 600 s and 900 s.
@@ -48,14 +41,14 @@ fn completion_times_lead_when_a_policy_preempts() {
     assert_eq!(replay["mean_completion_s"], 730.0);
     assert_eq!(replay["p99_completion_s"], 1_080.0);
     let said = headline("compare --nodes 1 --cpus 8 --gpus 4 --policies first-fit-preempt,fcfs", &[&jobs]);
-    assert!(said.starts_with("A job finishes 12 min after its submission"), "{said}");
+    insta::assert_snapshot!(said, @"A job finishes 12 min after its submission on average under both fcfs and first-fit-preempt. Waits are shortest under first-fit-preempt: 3.8 min on average, compared with 4.2 min under fcfs. No size of job waits much longer than under fcfs.");
 }
 
 /// The processes wait 0, 7, 10 and 18 s on one CPU, and 0, 0, 3 and 5 s on two.
 #[test]
 fn a_textbook_gets_its_own_answer() {
     let table = file("textbook-answer.csv", "Process,Arrival,Burst\nP1,0,8\nP2,1,4\nP3,2,9\nP4,3,5\n");
-    assert!(headline("replay --policy fcfs", &[&table]).contains("waits 8.75 s on average"));
+    insta::assert_snapshot!(headline("replay --policy fcfs", &[&table]), @"Under fcfs, a job waits 8.75 s on average, and 18 s at most.");
     let answer = figures(&args("compare --policy fcfs --what-if nodes=+1", &[&table]));
     assert_eq!(answer["bars"][0]["values"], serde_json::json!([8.75, 2.0]));
 }
@@ -63,7 +56,7 @@ fn a_textbook_gets_its_own_answer() {
 #[test]
 fn only_nodes_can_be_added_with_a_plus_sign() {
     let said = switchyard(&args("compare --generate yard:10:1 --policy easy --what-if gpus=+2", &[]));
-    assert!(said.code == 2 && said.err.contains("only nodes can be added"), "{}", said.err);
+    insta::assert_snapshot!(said.error(2), @r#"error: invalid value "+2" for --what-if gpus: only nodes can be added with +; give gpus its new value, or use load=1.2 for 20% more jobs"#);
 }
 
 #[test]
@@ -100,12 +93,12 @@ fn a_scheduler_that_drops_jobs_never_wins() {
     );
     let run = "compare --generate yard:60:1 --fleet yard --seeds 0..4 --policies easy";
     let json = figures(&args(run, &["--script", &script]));
-    assert!(json["headline"].as_str().unwrap().contains("in 5 runs started under easy but not under"));
+    insta::assert_snapshot!(json["headline"].as_str().unwrap(), @"The results of easy+script=e549384d can't be compared with those of easy, because 55 jobs in 5 runs started under easy but not under easy+script=e549384d.");
     let own = &json["figures"][0]["policies"][1];
     assert_eq!((&own["is_comparable"], &own["difference"]["better"]), (&Value::Bool(false), &Value::Null));
 
     let answer = figures(&args(run, &["--what-if", &format!("script={script}")]));
-    assert!(answer["headline"].as_str().unwrap().contains("can never start"));
+    insta::assert_snapshot!(answer["headline"].as_str().unwrap(), @"With small-only.rhai, 11 jobs can never start.");
     assert!(answer["bars"].as_array().unwrap().iter().all(|bar| bar["is_clear"] == false));
     assert_eq!(answer["labels"][1], "small-only.rhai");
 }
@@ -113,22 +106,19 @@ fn a_scheduler_that_drops_jobs_never_wins() {
 #[test]
 fn a_difference_within_the_noise_has_no_winner() {
     let text = headline("compare --generate yard:100:0 --seeds 0..5 --policies easy,conservative", &[]);
-    assert!(text.starts_with("There is no clear difference in waits: "), "{text}");
-    assert!(text.ends_with("which could be due to chance."), "{text}");
+    insta::assert_snapshot!(text, @"There is no clear difference in waits: 8.2 min on average under conservative, and 9.5 min under easy. It was lower under conservative in 5 of 6 runs, which could be due to chance.");
 }
 
 #[test]
 fn a_tie_for_first_place_still_names_a_policy_that_is_far_behind() {
     let text = headline("compare --generate yard:100:0 --seeds 0..5 --policies easy,conservative,fcfs", &[]);
-    assert!(text.starts_with("There is no clear difference in waits: "), "{text}");
-    assert!(text.contains(" Waits are longest under fcfs: "), "{text}");
+    insta::assert_snapshot!(text, @"There is no clear difference in waits: 8.2 min on average under conservative, and 9.5 min under easy. It was lower under conservative in 5 of 6 runs, which could be due to chance. Waits are longest under fcfs: 16 min on average.");
 }
 
 #[test]
 fn a_headline_says_why_winning_every_run_is_not_enough() {
     let text = headline("compare --generate yard:50:0 --seeds 0..6 --policies fcfs,easy", &[]);
-    assert!(text.starts_with("There is no clear difference in waits: "), "{text}");
-    assert!(text.ends_with("in 7 of 7 runs, but by very uneven amounts."), "{text}");
+    insta::assert_snapshot!(text, @"There is no clear difference in waits: 6.1 min on average under easy, and 8.7 min under fcfs. It was lower under easy in 7 of 7 runs, but by very uneven amounts.");
 }
 
 #[test]
@@ -148,8 +138,8 @@ fn each_kind_of_hardware_can_have_its_own_price() {
             &[&jobs, "--price", price],
         )
     };
-    assert!(ask("dgx-h100:2,dgx-b200:5").contains("cost $165 instead of $132"));
-    assert!(ask("2").contains("give each kind of hardware its own price"));
+    insta::assert_snapshot!(ask("dgx-h100:2,dgx-b200:5"), @"On NVIDIA DGX B200, the mean wait drops from 2.7 h to 1.3 h. The GPU-hours that the jobs use cost $165 instead of $132.");
+    insta::assert_snapshot!(ask("2"), @"On NVIDIA DGX B200, the mean wait drops from 2.7 h to 1.3 h. To compare costs, give each kind of hardware its own price, as in dgx-h100:2.50,dgx-b200:4.");
 }
 
 /// A node that fails once in 100 days and takes 10 to repair is down for one day in 11.
@@ -157,7 +147,7 @@ fn each_kind_of_hardware_can_have_its_own_price() {
 fn failures_are_priced_in_the_long_run() {
     let run = "compare --nodes 4 --cpus 8 --gpus 8 --policy fcfs --seeds 0 --failure-rate 10 --repair 10d";
     let text = headline(run, &[&three_jobs("long-run.csv"), "--what-if", "failure-rate=0"]);
-    assert_eq!(text, "In the long run, failures cost about 9.1% of the cluster's capacity.");
+    insta::assert_snapshot!(text, @"In the long run, failures cost about 9.1% of the cluster's capacity.");
 }
 
 /// The job holds 6 of 8 CPUs, and then of 16.

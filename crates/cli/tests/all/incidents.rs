@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};
 
-use crate::common::{figures, file, switchyard, switchyard_with};
+use crate::common::{figures, file, lines_with, sentences_with, switchyard, switchyard_with};
 use serde_json::{Value, json};
 
 const S01: &str = include_str!("../../../simulation/incident/incidents/S01-accounting-backend-stall.json");
@@ -11,13 +11,8 @@ const S01: &str = include_str!("../../../simulation/incident/incidents/S01-accou
 #[test]
 fn in_every_incident_evidence_and_distractors_show_what_the_file_says() {
     let said = switchyard(&["incident", "check", "--seeds", "4"]);
-    assert_eq!(
-        (said.code, said.out.matches("passed with 4 seeds").count()),
-        (0, 12),
-        "{}{}",
-        said.out,
-        said.err
-    );
+    assert_eq!(said.code, 0, "{}{}", said.out, said.err);
+    assert_eq!(said.out.matches(" 4 seeds").count(), 12, "{}", said.out);
 }
 
 #[test]
@@ -26,17 +21,14 @@ fn evidence_that_comes_too_early_or_proves_nothing_is_found() {
         switchyard(&["incident", "check", "--from", &file(name, &S01.replace(from, to))])
     };
     let early = check("early.json", "\"5 s\"", "\"2 s\"");
-    assert!(
-        early.code == 7 && early.out.contains("the slurm.slurmdbd hop at 2 s: \"sacct\" prints"),
-        "{}",
-        early.out
-    );
+    assert_eq!(early.code, 7);
+    insta::assert_snapshot!(lines_with(&early.out, "slurm.slurmdbd"), @r#"  the slurm.slurmdbd hop at 2 s: "sacct" prints"#);
     let empty = check(
         "empty.json",
         r#""evidence": [{"run": "sacct", "hangs": true}]"#,
         r#""evidence": [{"run": "sinfo", "shows": "main"}]"#,
     );
-    assert!(empty.out.contains("a healthy cluster shows the same"), "{}", empty.out);
+    insta::assert_snapshot!(lines_with(&empty.out, "healthy"), @"  the slurm.slurmdbd hop at 5 s: a healthy cluster shows the same evidence");
 }
 
 #[test]
@@ -52,10 +44,8 @@ fn a_case_is_shown_without_its_answer_until_that_is_asked_for() {
 #[test]
 fn a_degenerate_set_says_so() {
     let six = switchyard(&["incident", "score", "--only", "S01..S06"]).out;
-    assert!(
-        six.contains("always:db.mysql               0.333  0.222") && six.contains("This set is degenerate"),
-        "{six}"
-    );
+    assert!(six.contains("always:db.mysql               0.333  0.222"), "{six}");
+    insta::assert_snapshot!(sentences_with(&six, "degenerate"), @"This set is degenerate: always:db.mysql scores 0.333, which is above 0.25.");
     assert_eq!(figures(&["incident", "score"])["degenerate"], false);
     let constant = figures(&["incident", "run", "--answerer", "always:db.mysql", "--only", "S01..S06"]);
     assert_eq!(
@@ -82,16 +72,11 @@ fn the_walk_finds_every_cause_through_the_guard_and_its_file_scores_the_same() {
     );
     assert_eq!(figures(&["incident", "score", &path, "--seeds", "2"]), run);
     let first = std::fs::read_to_string(&path).unwrap().lines().next().unwrap().to_owned() + "\n";
-    let mistakes = [
-        (first.repeat(2), "line 2: T-"),
-        (first.replace("\"T-", "\"T-0"), "unknown task"),
-        (first.replace("\"seed\":0", "\"seed\":5"), "use the same --only and --seeds"),
-        (first.replace("\"confidence\":0", "\"confidence\":5"), "from 0 to 1"),
-    ];
-    for (text, words) in mistakes {
-        let said = switchyard_with(&["incident", "score", "-"], &text);
-        assert!(said.code == 3 && said.err.contains(words), "{}", said.err);
-    }
+    let refused = |text: &str| switchyard_with(&["incident", "score", "-"], text).error(3);
+    insta::assert_snapshot!(refused(&first.repeat(2)), @"error: standard input, line 2: T-011f687549 with seed 0 has two answers; keep only one");
+    insta::assert_snapshot!(refused(&first.replace("\"T-", "\"T-0")), @"error: standard input, line 1: unknown task T-0011f687549");
+    insta::assert_snapshot!(refused(&first.replace("\"seed\":0", "\"seed\":5")), @"error: standard input, line 1: T-011f687549 with seed 5 is not among the selected tasks; use the same --only and --seeds as for the run");
+    insta::assert_snapshot!(refused(&first.replace("\"confidence\":0", "\"confidence\":5")), @"error: standard input, line 1: confidence must be from 0 to 1, found 5.9");
     assert_eq!(figures(&["incident", "score", &file("one.jsonl", &first)])["score"]["missing"], 11);
 }
 
@@ -139,12 +124,14 @@ fn each_configuration_gives_a_program_what_it_says() {
 #[cfg(unix)]
 #[test]
 fn a_program_that_fails_has_a_missing_answer_and_is_told_why() {
-    for (script, words) in
-        [("exit 1", "exited without"), ("exec sleep 60", "within 1 s"), ("exec yes", "more than 60 lines")]
-    {
+    let why = |script: &str| {
         let (answer, _, said) = answer_with(&["--timeout", "1"], script);
-        assert!(answer.is_null() && said.contains(words), "{said}");
-    }
+        assert!(answer.is_null(), "{said}");
+        said
+    };
+    insta::assert_snapshot!(why("exit 1"), @"T-6da1a57e7b, seed 0: the program exited without an answer.");
+    insta::assert_snapshot!(why("exec sleep 60"), @"T-6da1a57e7b, seed 0: the program did not answer within 1 s (make sure that it flushes each line).");
+    insta::assert_snapshot!(why("exec yes"), @"T-6da1a57e7b, seed 0: the program wrote more than 60 lines without an answer; last error: each line must be a JSON object with exactly one key: run, tool, finding or answer (expected value at line 1 column 1).");
 }
 
 #[test]

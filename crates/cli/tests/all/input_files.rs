@@ -5,7 +5,7 @@ use std::io::Write as _;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-use crate::common::{figures, file, scratch, switchyard};
+use crate::common::{error_in, figures, file, scratch, sentences_with, switchyard};
 
 const NODES: &str =
     "Fri Mar 13 12:00:00 2026\nNodeName=n1 CPUAlloc=32 CPUTot=32 State=ALLOCATED Partitions=main\n";
@@ -57,7 +57,9 @@ fn squeue_rows_need_no_header() {
     for paste in [standard, custom, &format!("Why is my job stuck?\n```\n{standard}```\n")] {
         let path = file("bare_rows.txt", paste);
         assert!(answer(&[&path], "63").contains("Resources"), "{paste}");
-        assert!(switchyard(&["inspect", &path]).err.contains("is a job queue"), "{paste}");
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(error_in(&switchyard(&["inspect", &path]).err), @"error: bare_rows.txt is a job queue; pass it to `switchyard now`");
+        }
     }
 }
 
@@ -67,7 +69,11 @@ fn a_reason_is_explained_although_running_jobs_have_no_nodes() {
         38 main lena RUNNING None 4:00:00\n37 main lena RUNNING None 4:00:00\n\
         PARTITION AVAIL TIMELIMIT NODES STATE NODELIST\nmain* up 1-00:00:00 1 mix w1\nshort up 45:00 1 idle w4\n";
     let said = answer(&[&file("no_node_list.txt", paste)], "42");
-    assert!(said.contains("over the time limit") && said.contains("%R"), "{said}");
+    insta::assert_snapshot!(sentences_with(&said, "\"short\""), @r#"
+    Requests 3 h, over the time limit of partition "short".
+    Why it is pending - Requests 3 h, over the time limit of partition "short".
+    "#);
+    assert!(said.contains("%R"), "{said}");
 }
 
 /// With a quantum of 1, the jobs end at 9, 8 and 6, so they wait 5, 5 and 4.

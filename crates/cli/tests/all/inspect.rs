@@ -1,6 +1,6 @@
 //! `switchyard inspect`: third-party traces with their known counts, and small files.
 
-use crate::common::{figures, file, switchyard, switchyard_with};
+use crate::common::{error_in, figures, file, lines_with, switchyard, switchyard_with};
 use serde_json::{Value, json};
 use switchyard_test_data::trace_path;
 
@@ -175,24 +175,32 @@ fn the_default_output_is_readable_text() {
         "; MaxProcs: 4\n1 100 20 50 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1\n2 200 0 50 1 -1 -1 1 25 -1 0 7 3 -1 -1 -1 -1 -1\n",
     );
     assert_eq!((said.code, said.err.as_str()), (0, ""));
-    for line in [
-        "standard input: jobs, Standard Workload Format",
-        "processors            4 (declared by the trace)",
-        "offered load          62.5 % of the processors while jobs arrive",
-        "over their limit      1, by more than a minute 0",
-        "ended                 completed 1, failed 1",
-        "users                 1: u7 100.0 % (2)",
-        "Read 2 jobs from 2 rows (Standard Workload Format).",
-    ] {
-        assert!(said.out.lines().any(|known| known.trim_end() == line), "{line}\n{}", said.out);
-    }
+    let rows = [
+        "standard input",
+        "processors  ",
+        "offered load",
+        "over their limit",
+        "ended  ",
+        "users  ",
+        "2 rows",
+    ];
+    insta::assert_snapshot!(rows.map(|label| lines_with(&said.out, label)).join("\n"), @"
+    standard input: jobs, Standard Workload Format
+    processors            4 (declared by the trace)
+    processors        2      1      1       1      4      4      4    2.5
+    offered load          62.5 % of the processors while jobs arrive
+    over their limit      1, by more than a minute 0
+    ended                 completed 1, failed 1
+    users                 1: u7 100.0 % (2)
+    Read 2 jobs from 2 rows (Standard Workload Format).
+    ");
 }
 
 #[test]
 fn unknown_files_are_refused() {
     let said = switchyard_with(&["inspect", "-"], "Dear reader,\nhello\n");
     assert_eq!((said.code, said.out.as_str()), (3, ""));
-    assert!(said.err.starts_with("error: standard input, line 1: unrecognized format"), "{}", said.err);
+    insta::assert_snapshot!(error_in(&said.err), @r#"error: standard input, line 1: unrecognized format; expected the Standard Workload Format (18 numbers separated by spaces), sacct --parsable2 output (columns separated by "|"), a table with a header, or JSON; found "Dear reader,""#);
 }
 
 fn busbw(hardware: &str, options: &str) -> String {
@@ -238,17 +246,12 @@ fn the_description_of_a_preset_is_a_hardware_file() {
 #[test]
 fn invalid_hardware_and_options_are_named() {
     let broken = file("broken-hardware.json", r#"{"base": "pcie", "network": {"spines": 0}}"#);
-    let cases: [(&[&str], i32, &str); 5] = [
-        (&[&broken], 3, "broken-hardware.json: invalid hardware: \"network.spines\" must be"),
-        (&["dgx-h300", "--nodes", "2"], 2, "unknown hardware preset \"dgx-h300\""),
-        (&["pcie", "--gpus-per-node", "9"], 2, "--gpus-per-node is 9, but a pcie node has 8"),
-        (&["pcie", "--collective", "all-reduce", "--gpus-per-node", "1"], 2, "at least 2 GPUs"),
-        (&["pcie", "--bytes", "0"], 2, "--bytes"),
-    ];
-    for (args, code, expected) in cases {
-        let said = switchyard(&[&["inspect"], args].concat());
-        assert!(said.code == code && said.err.contains(expected), "{args:?}: {}", said.err);
-    }
+    let inspect = |args: &[&str]| switchyard(&[&["inspect"], args].concat());
+    insta::assert_snapshot!(inspect(&[&broken]).error(3), @r#"error: broken-hardware.json: invalid hardware: "network.spines" must be a whole number from 1 to 1024, but is 0"#);
+    insta::assert_snapshot!(inspect(&["dgx-h300", "--nodes", "2"]).error(2), @r#"error: unknown hardware preset "dgx-h300"; expected one of dgx-a100, dgx-h100, dgx-b200, gb200-nvl72, pcie"#);
+    insta::assert_snapshot!(inspect(&["pcie", "--gpus-per-node", "9"]).error(2), @"error: --gpus-per-node is 9, but a pcie node has 8");
+    insta::assert_snapshot!(inspect(&["pcie", "--collective", "all-reduce", "--gpus-per-node", "1"]).error(2), @"error: a collective needs at least 2 GPUs; increase --nodes or --gpus-per-node");
+    insta::assert_snapshot!(inspect(&["pcie", "--bytes", "0"]).error(2), @"error: invalid value '0' for '--bytes <SIZE>': expected a size from 1 byte to 1024TiB, such as 8GiB");
 }
 
 #[test]

@@ -4,7 +4,7 @@
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Command, Stdio};
 
-use crate::common::{scratch, switchyard};
+use crate::common::{error_in, scratch, switchyard};
 
 const LONG: [&str; 9] =
     ["sweep", "--generate", "yard:400:0", "--seeds", "0..99999", "--policy", "easy", "--jobs", "1"];
@@ -30,7 +30,7 @@ fn an_interrupted_sweep_says_how_to_resume() {
     assert_eq!(child.wait().unwrap().code(), Some(130));
     let mut said = String::new();
     child.stderr.take().unwrap().read_to_string(&mut said).unwrap();
-    assert!(said.contains("interrupted.csv; run the same command again to resume."), "{said}");
+    insta::assert_snapshot!(said.split_once("interrupted.csv").unwrap().1, @"; run the same command again to resume.");
     assert!(rows() >= 3);
 }
 
@@ -43,7 +43,9 @@ fn a_full_disk_is_reported() {
     for args in [&sweep[..], &compare] {
         let said = switchyard(args);
         assert_eq!((said.code, &*said.out), (4, ""), "{}", said.err);
-        assert!(said.err.contains("can't write /dev/full: No space left on device"), "{}", said.err);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(error_in(&said.err), @"error: can't write /dev/full: No space left on device (os error 28)");
+        }
     }
 }
 
@@ -61,11 +63,11 @@ fn help_that_cannot_be_written_is_an_output_error() {
 fn a_missing_folder_is_reported_before_anything_runs() {
     let place = scratch("nowhere").join("results.csv");
     let said = switchyard(&[&LONG[..], &["-o", place.to_str().unwrap()]].concat());
-    assert_eq!(said.code, 4);
-    assert!(said.err.contains("nowhere does not exist"), "{}", said.err);
-    let said = switchyard(&[&LONG[..], &["-o", scratch("").to_str().unwrap()]].concat());
-    assert_eq!(said.code, 4);
-    assert!(said.err.contains("it is a directory, and --output needs a file name"), "{}", said.err);
+    insta::assert_snapshot!(said.error(4), @"error: can't write nowhere/results.csv: the directory nowhere does not exist");
+    let folder = scratch("a-folder");
+    std::fs::create_dir_all(&folder).unwrap();
+    let said = switchyard(&[&LONG[..], &["-o", folder.to_str().unwrap()]].concat());
+    insta::assert_snapshot!(said.error(4), @"error: can't write a-folder: it is a directory, and --output needs a file name");
 }
 
 /// Linux takes any bytes for a name, but macOS requires UTF-8.
@@ -87,7 +89,7 @@ fn non_utf8_names_work_or_are_refused() {
     assert_eq!(run(&compare).0, Some(0));
     let (code, said) = run(&["sweep", "--policy", "easy", "--submit", "slurm"]);
     assert_eq!(code, Some(2));
-    assert!(said.contains("not valid UTF-8, so it can't be written to a script"), "{said}");
+    insta::assert_snapshot!(error_in(&said), @"error: an argument is not valid UTF-8, so it can't be written to a script: jobs �.csv; rename the file");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Schedulers on a cluster's own dump: in `compare`, `replay` and `sweep`.
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{figures, file, lines_with, sentences_with, switchyard};
 use serde_json::{Value, json};
 use switchyard_test_data::trace_path;
 
@@ -73,7 +73,8 @@ fn compare_replay_and_sweep_read_a_dump() {
         assert!(said.code == 2 && said.err.contains(words), "{more:?}: {}", said.err);
     }
     let said = switchyard(&["explain", "1", &pods, &nodes, "--at", "+1", "--policy", "K0"]);
-    assert!(said.code == 0 && said.err.contains("pods wait for each other"), "{}", said.err);
+    assert_eq!(said.code, 0, "{}", said.err);
+    insta::assert_snapshot!(sentences_with(&said.err, "each other"), @"As in the scene, a job's pods wait for each other here, so the results may differ from those of replay.");
 }
 
 #[test]
@@ -82,9 +83,9 @@ fn old_and_unschedulable_pods_are_skipped_with_a_note() {
     let dump = list("lab-odd.json", &[&[node("x"), node("y"), old, pod("huge", 0, 9)][..], &pods()].concat());
     let args = ["compare", &dump, "--last-days", "7", "--policies", "K0,K0-pack"];
     assert_eq!(mean_waits(&args[1..]), [1000.0, 0.0]);
-    let notes = switchyard(&args).err.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(notes.contains("(1 of 4). First example, in namespace team: 0/2 nodes are available"), "{notes}");
-    assert!(notes.contains("those that ran on the real cluster waited 0.0 min"), "{notes}");
+    let notes = switchyard(&args).err;
+    insta::assert_snapshot!(lines_with(&notes, "1 of 4"), @"Jobs with a pod that doesn't fit on any idle node are skipped (1 of 4). First example, in namespace team: 0/2 nodes are available: 2 Insufficient nvidia.com/gpu.");
+    insta::assert_snapshot!(sentences_with(&notes, "0.0 min"), @"lab-odd.json: the jobs were submitted over 8760.2 h, and those that ran on the real cluster waited 0.0 min on average.");
 }
 
 #[test]
@@ -120,14 +121,10 @@ fn wrong_input_names_its_remedy() {
     let (empty, yaml) =
         (list("lab-empty.json", &[]), file("lab-dump.yaml", "apiVersion: v1\nitems: []\nkind: List\n"));
     let only_pods = list("lab-only-pods.json", &pods());
-    for (args, code, words) in [
-        (&[&*empty][..], 3, "no nodes or pods"),
-        (&[&yaml], 3, "no nodes or pods"),
-        (&[&only_pods], 2, "--fleet"),
-    ] {
-        let said = switchyard(&[&["compare", "--policies", "K0,S0"], args].concat());
-        assert!(said.code == code && said.err.contains(words), "{args:?}: {}", said.err);
-    }
+    let compare = |path: &str| switchyard(&["compare", "--policies", "K0,S0", path]);
+    insta::assert_snapshot!(compare(&empty).error(3), @"error: lab-empty.json: it contains no nodes or pods; use the output of `kubectl get nodes,pods -A -o json`");
+    insta::assert_snapshot!(compare(&yaml).error(3), @"error: lab-dump.yaml: it contains no nodes or pods; use the output of `kubectl get nodes,pods -A -o json`");
+    assert!(compare(&only_pods).error(2).contains("--fleet"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use std::process::Command;
 
-use crate::common::{file, scratch, switchyard};
+use crate::common::{error_in, file, scratch, switchyard};
 
 const SWEEP: [&str; 9] = [
     "sweep",
@@ -35,7 +35,7 @@ fn shard(name: &str, which: &str) -> String {
 fn refused(files: &[&str], code: i32) -> String {
     let said = switchyard(&[&["merge"], files].concat());
     assert_eq!((said.code, &*said.out), (code, ""), "{}", said.err);
-    said.err
+    error_in(&said.err)
 }
 
 #[test]
@@ -65,17 +65,10 @@ fn missing_duplicate_and_foreign_shards_are_refused() {
     let [first, second, third] =
         ["1/3", "2/3", "3/3"].map(|which| shard(&format!("merge_c{}.csv", &which[..1]), which));
     let missing = refused(&[&first, &third], 3);
-    assert_eq!(
-        missing,
-        "error: 3 of 10 runs are missing: shard 2/3; add the missing shards, or rerun them\n"
-    );
-    assert!(refused(&[&first], 3).contains("6 of 10 runs are missing: shards 2/3, 3/3;"));
+    insta::assert_snapshot!(missing, @"error: 3 of 10 runs are missing: shard 2/3; add the missing shards, or rerun them");
+    insta::assert_snapshot!(refused(&[&first], 3), @"error: 6 of 10 runs are missing: shards 2/3, 3/3; add the missing shards, or rerun them");
     let double = refused(&[&first, &second, &first], 3);
-    assert!(
-        double.starts_with("error: run 0 appears in both ")
-            && double.ends_with("pass each shard only once\n"),
-        "{double}"
-    );
+    insta::assert_snapshot!(double, @"error: run 0 appears in both merge_c1.csv and merge_c1.csv; pass each shard only once");
     let foreign = scratch("merge_foreign.csv");
     let _ = std::fs::remove_file(&foreign);
     let foreign = foreign.to_str().unwrap();
@@ -84,12 +77,10 @@ fn missing_duplicate_and_foreign_shards_are_refused() {
     assert_eq!(switchyard(&[&other[..], &["--shard", "2/3", "-o", foreign]].concat()).code, 0);
     assert!(refused(&[&first, foreign, &third], 3).contains("merge_foreign.csv and "));
     let whole = file("merge_not.csv", &local());
-    assert!(
-        refused(&[&whole], 3).contains("merge_not.csv is not a shard of a sweep: it has no shard column")
-    );
+    insta::assert_snapshot!(refused(&[&whole], 3), @"error: merge_not.csv is not a shard of a sweep: it has no shard column, so it is already a complete table; pass the files written by `sweep --shard`");
     let letter = file("merge_letter.csv", "a,b\n1,2\n");
-    assert!(refused(&[&letter], 3).contains("is not a shard of a sweep: its first columns are not"));
-    assert!(refused(&["no such file.csv"], 3).contains("can't read no such file.csv"));
+    insta::assert_snapshot!(refused(&[&letter], 3), @"error: merge_letter.csv is not a shard of a sweep: its first columns are not experiment, run and runs; pass the files written by `sweep --shard`");
+    assert!(refused(&["no such file.csv"], 3).contains("no such file.csv"));
 }
 
 #[test]
@@ -98,9 +89,9 @@ fn damaged_shards_are_refused_with_their_line() {
     let text = std::fs::read_to_string(&second).unwrap();
     let torn = file("merge_torn.csv", &text[..text.len() - 30]);
     let said = refused(&[&first, &torn], 3);
-    assert!(said.contains("merge_torn.csv, line 6: the row is incomplete; rerun this shard"), "{said}");
+    insta::assert_snapshot!(said, @"error: merge_torn.csv, line 6: the row is incomplete; rerun this shard with the same output file");
     let wrong = file("merge_wrong.csv", &text.replace(",2/2\n", ",1/2\n"));
-    assert!(refused(&[&first, &wrong], 3).contains("merge_wrong.csv, line 2: run 1 is not in shard 1/2"));
+    insta::assert_snapshot!(refused(&[&first, &wrong], 3), @"error: merge_wrong.csv, line 2: run 1 is not in shard 1/2; rerun this shard with the same output file");
 }
 
 /// The script runs unchanged with the environment that Slurm gives each array task.
@@ -145,7 +136,7 @@ fn the_script_submits_itself_and_the_merge() {
     let mut bash = Command::new("bash");
     bash.arg("sweep.sh").current_dir(&folder).env("PATH", path).env_remove("SLURM_ARRAY_TASK_ID");
     let output = bash.output().unwrap();
-    assert_eq!(String::from_utf8(output.stdout).unwrap(), "array 101, then merge 102: results.csv\n");
+    insta::assert_snapshot!(String::from_utf8(output.stdout).unwrap(), @"array 101, then merge 102: results.csv");
     let calls = std::fs::read_to_string(folder.join("calls")).unwrap();
     let [array, merge] = calls.lines().collect::<Vec<_>>()[..] else { panic!("{calls}") };
     assert_eq!(array, "--parsable sweep.sh");
@@ -197,17 +188,12 @@ fn sweeps_that_cannot_run_remotely_are_refused() {
     let said = |args: &[&str]| {
         let said = switchyard(args);
         assert_eq!((said.code, &*said.out), (2, ""), "{}", said.err);
-        said.err
+        error_in(&said.err)
     };
     let trace = file("submit.swf", "1 0 -1 5 1 -1 -1 1 60 -1 1 1 1 -1 -1 -1 -1 -1\n");
     let sweep = ["sweep", &trace, "--policy", "easy", "--submit", "k8s"];
-    assert!(
-        said(&sweep).contains("put it on a PersistentVolumeClaim and pass the claim's name with --claim")
-    );
-    assert!(
-        said(&["sweep", "-", "--policy", "easy", "--submit", "slurm"])
-            .contains("save the trace to a file first")
-    );
+    insta::assert_snapshot!(said(&sweep), @"error: the pods need the file submit.swf; put it on a PersistentVolumeClaim and pass the claim's name with --claim");
+    insta::assert_snapshot!(said(&["sweep", "-", "--policy", "easy", "--submit", "slurm"]), @"error: standard input is not available on other nodes; save the trace to a file first");
     let image = [&SWEEP[..], &["--submit", "slurm", "--image", "x"]].concat();
-    assert!(said(&image).contains("--image requires --submit k8s"));
+    insta::assert_snapshot!(said(&image), @"error: --image requires --submit k8s");
 }

@@ -1,6 +1,7 @@
 //! Tests that outputs don't damage other files, and that user text is escaped.
 #![cfg(unix)]
 
+use crate::common::lines_with;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -133,7 +134,8 @@ fn extensions_ignore_case_and_an_unknown_one_is_reported() {
         "endings",
         "switchyard convert jobs.csv -o a.CSV; cat a.CSV; switchyard convert jobs.csv -o a.xlsx 2>&1",
     );
-    assert!(said.starts_with("job_id,") && said.contains(".xlsx is not a supported format"), "{said}");
+    assert!(said.starts_with("job_id,"), "{said}");
+    insta::assert_snapshot!(lines_with(&said, ".xlsx"), @"Writing a.xlsx as JSON, because .xlsx is not a supported format. For a spreadsheet, use a .csv file name or --to csv.");
 }
 
 #[test]
@@ -187,6 +189,11 @@ fn jobs_that_exceed_the_memory_limit_are_refused() {
         seq 10 | sed 's/$/_[1-1000000]|2026-01-05T08:00:00|00:01:00|1/' >> many.txt; ulimit -v 2000000
         switchyard inspect many.txt 2>&1; echo $?; switchyard generate poisson:5000000:1 2>&1; echo $?";
     let said = shell("memory", script);
-    assert!(said.contains("the limit of 10000000 jobs needs about 6 GB of memory to read"), "{said}");
-    assert!(said.contains("by month\n3\n") && said.contains("need about 3 GB of memory"), "{said}");
+    // The number of jobs that fit, before the parenthesis, depends on the build.
+    insta::assert_snapshot!(said.split_once('(').unwrap().1, @"
+    the limit of 10000000 jobs needs about 6 GB of memory to read and 14 GB to replay); split the file, for example by month
+    3
+    error: can't generate 5000000 jobs; they need about 3 GB of memory, which is more than is available
+    2
+    ");
 }

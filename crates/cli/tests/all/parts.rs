@@ -1,6 +1,6 @@
 //! Tests overriding a policy's parts and parameters, and the errors for invalid combinations.
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{error_in, figures, file, switchyard};
 
 /// Four jobs on three CPUs that distinguish orders and disciplines. Job 1 holds two CPUs until 100. Job 2
 /// needs all three, job 3 needs one for 150 s, and job 4 needs one for 90 s.
@@ -82,7 +82,7 @@ fn the_threshold_of_slowdown_can_be_set() {
     );
     assert!(one["mean_bounded_slowdown"].as_f64() > usual["mean_bounded_slowdown"].as_f64());
     let classical = run(&["--slowdown", "classical", "--bsld-threshold", "20"]);
-    assert_eq!(classical["bounded_slowdown_rule"], "mean of max(1, (end - submit) / max(runtime, 20 s))");
+    insta::assert_snapshot!(classical["bounded_slowdown_rule"].as_str().unwrap(), @"mean of max(1, (end - submit) / max(runtime, 20 s))");
 }
 
 #[test]
@@ -98,17 +98,16 @@ fn all_metrics_have_a_unit_and_definition() {
         (&metrics["wait_mean"]["unit"], &metrics["utilisation_cpus"]["unit"]),
         (&"s".into(), &"share".into())
     );
-    assert_eq!(metrics["makespan"]["formula"], "last end - first submit, over jobs that started");
-    assert_eq!(figures["metrics_horizon"], "last end - first submit");
+    insta::assert_snapshot!(metrics["makespan"]["formula"].as_str().unwrap(), @"last end - first submit, over jobs that started");
+    insta::assert_snapshot!(figures["metrics_horizon"].as_str().unwrap(), @"last end - first submit");
     assert!(metrics.get("utilisation_memory").is_none(), "these jobs ask for no memory");
     let table = switchyard(&args).out;
-    for line in
-        ["GPU utilisation ", "horizon: last end - first submit", "  wait_p95_nearest ", "  utilisation_gpus "]
-    {
+    let horizon = format!("horizon: {}", figures["metrics_horizon"].as_str().unwrap());
+    for line in ["GPU utilisation ", &horizon, "  wait_p95_nearest ", "  utilisation_gpus "] {
         assert!(table.contains(line), "{line}");
     }
     let other = crate::common::figures(&[&args[..], &["--horizon", "submissions"]].concat());
-    assert_eq!(other["metrics_horizon"], "last submit - first submit");
+    insta::assert_snapshot!(other["metrics_horizon"].as_str().unwrap(), @"last submit - first submit");
     assert_ne!(other["metrics"]["utilisation_cpus"], metrics["utilisation_cpus"]);
 }
 
@@ -173,46 +172,26 @@ fn invalid_options_get_an_error_message() {
     let said = |args: &[&str]| {
         let said = switchyard(&[&["replay", "--generate", "yard:9:1"], args].concat());
         assert_eq!((said.code, said.out.as_str()), (2, ""), "{args:?}: {}", said.err);
-        said.err
+        error_in(&said.err)
     };
-    for (args, expected) in [
-        (vec!["--policy", "fgd"], "fgd is a policy for pods, not jobs; use `switchyard pods --policy fgd`"),
-        (vec!["--policy", "easy", "--order", "longest"], "unknown order \"longest\"; choose one of fifo,"),
-        (
-            vec!["--policy", "easy", "--discipline", "easy"],
-            "unknown discipline \"easy\"; choose one of strict,",
-        ),
-        (
-            vec!["--policy", "easy", "--placement", "fgd"],
-            "unknown placement \"fgd\"; choose one of first-fit,",
-        ),
-        (vec!["--policy", "easy", "--param", "bf_wndow=1"], "unknown parameter \"bf_wndow\""),
-        (vec!["--policy", "easy", "--param", "=1"], "expected KEY=VALUE, such as bf_window=2880"),
-        (
-            vec!["--policy", "easy", "--param", "PriorityWeightAge=1"],
-            "PriorityWeightAge is a parameter of multifactor priority, which policy easy does not use; choose the multifactor order",
-        ),
-        (
-            vec!["--policy", "seed-lab-easy", "--param", "PriorityMaxAge=soon"],
-            "PriorityMaxAge must be a duration such as 7-0 (days) or 300 (minutes); found \"soon\"",
-        ),
-        (vec!["--policy", "seed-lab-easy", "--param", "PriorityDecayHalfLife=0"], "usage never decays"),
-        (
-            vec!["--policy", "easy", "--limits", "padded:0.5"],
-            "padded:F multiplies runtimes by F, which must be at least 1",
-        ),
-        (vec!["--policy", "easy", "--bsld-threshold", "-1"], "expected a duration"),
-        (vec!["--policy", "easy", "--procs", "99999999"], "99999999 nodes; up to 1048576 are supported"),
-        (vec!["--policy", "easy", "--fleet", "yrd"], "unknown cluster \"yrd\"; use one of yard, seed-lab,"),
-        (
-            vec!["--policy", "easy", "--fleet", "yard", "--procs", "3"],
-            "each describe the whole cluster; use only one of them",
-        ),
-        (vec!["--policy", "easy", "--horizon", "makespan"], "--metrics"),
-    ] {
-        let found = said(&args);
-        assert!(found.contains(expected), "{args:?}: {found}");
-    }
+    insta::assert_snapshot!(said(&["--policy", "fgd"]), @r#"error: invalid value "fgd" for --policy: fgd is a policy for pods, not jobs; use `switchyard pods --policy fgd`"#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--order", "longest"]), @r#"error: invalid value "longest" for --order: unknown order "longest"; choose one of fifo, shortest, largest, smallest, wfp3, unicep, f1, f2, f3, f4, multifactor"#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--discipline", "easy"]), @r#"error: invalid value "easy" for --discipline: unknown discipline "easy"; choose one of strict, easy-count, easy-machine, easy-aggregate, conservative, conservative-replan, conservative-machine, slurm"#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--placement", "fgd"]), @r#"error: invalid value "fgd" for --placement: unknown placement "fgd"; choose one of first-fit, best-fit, worst-fit, topology, domain, least-fragmentation, consecutive, block, tree"#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--param", "bf_wndow=1"]), @r#"error: unknown parameter "bf_wndow"; check its spelling in slurm.conf(5)"#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--param", "=1"]), @r#"error: invalid value "=1" for --param: expected KEY=VALUE, such as bf_window=2880"#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--param", "PriorityWeightAge=1"]), @"error: PriorityWeightAge is a parameter of multifactor priority, which policy easy does not use; choose the multifactor order");
+    insta::assert_snapshot!(said(&["--policy", "seed-lab-easy", "--param", "PriorityMaxAge=soon"]), @r#"error: PriorityMaxAge must be a duration such as 7-0 (days) or 300 (minutes); found "soon""#);
+    insta::assert_snapshot!(said(&["--policy", "seed-lab-easy", "--param", "PriorityDecayHalfLife=0"]), @"error: usage never decays (half_life is 0) and is never reset (usage_reset is NONE); set one of the two, for example a half_life of 7 days");
+    insta::assert_snapshot!(said(&["--policy", "easy", "--limits", "padded:0.5"]), @r#"error: invalid value "padded:0.5" for --limits: padded:F multiplies runtimes by F, which must be at least 1, as in padded:3; found "padded:0.5""#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--bsld-threshold", "-1"]), @"error: invalid value '-1' for '--bsld-threshold <DURATION>': expected a duration such as 90s, 15min, 1.5h, 2d or 1:30:00");
+    insta::assert_snapshot!(said(&["--policy", "easy", "--procs", "99999999"]), @r#"error: cluster "99999999 processors" has 99999999 nodes; up to 1048576 are supported"#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--fleet", "yrd"]), @r#"error: unknown cluster "yrd"; use one of yard, seed-lab, k8s-lab, k8s-lab-homogeneous, or the path of a cluster description file"#);
+    insta::assert_snapshot!(said(&["--policy", "easy", "--fleet", "yard", "--procs", "3"]), @"error: --fleet, --procs and --nodes each describe the whole cluster; use only one of them");
+    insta::assert_snapshot!(said(&["--policy", "easy", "--horizon", "makespan"]), @"
+    error: the following required arguments were not provided:
+      --metrics
+    ");
 }
 
 #[test]
@@ -224,18 +203,15 @@ fn a_replay_defaults_to_easy() {
 /// A trace that needs an impossibly large cluster is an input error.
 #[test]
 fn absurd_traces_are_input_errors() {
-    for (processors, expected) in [
-        ("99999999999", "field 8 (requested processors): expected a number of processors"),
-        ("99999999", "can't size a cluster for these jobs: "),
-    ] {
-        let trace = file(
-            "absurd.swf",
-            &QUEUE.replace("; MaxProcs: 3\n", "").replace("-1 -1 2 100", &format!("-1 -1 {processors} 100")),
-        );
-        let said = switchyard(&["replay", &trace, "--policy", "easy"]);
-        assert_eq!((said.code, said.out.as_str()), (3, ""), "{}", said.err);
-        assert!(said.err.contains(expected), "{}", said.err);
-    }
+    let refused = |processors: &str| {
+        let jobs =
+            QUEUE.replace("; MaxProcs: 3\n", "").replace("-1 -1 2 100", &format!("-1 -1 {processors} 100"));
+        let said = switchyard(&["replay", &file("absurd.swf", &jobs), "--policy", "easy"]);
+        assert_eq!(said.out, "");
+        said.error(3)
+    };
+    insta::assert_snapshot!(refused("99999999999"), @r#"error: absurd.swf, line 1, field 8 (requested processors): expected a number of processors, found "99999999999"; fix the row, or use --skip-damaged to skip malformed rows"#);
+    insta::assert_snapshot!(refused("99999999"), @r#"error: absurd.swf: can't size a cluster for these jobs: cluster "99999999 processors" has 12500000 nodes; up to 1048576 are supported; fix the trace, or specify a cluster, for example with --procs"#);
 }
 
 #[test]

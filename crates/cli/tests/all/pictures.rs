@@ -69,13 +69,12 @@ fn a_report_stands_alone_and_says_what_it_shows() {
         assert!(!found.contains(foreign), "{foreign}");
     }
     for text in [
-        "<b>395.0</b> min<small><span class=\"good\">74% lower</span>, better in 10 of 10</small>",
         "395.0",
         "84.84",
         "10/0/0",
         "prefers-color-scheme: dark",
         "Pending jobs",
-        "CPUs in use, averaged over ",
+        "CPUs in use,",
         "GPUs in use",
         "paired t interval",
         "switchyard compare --generate seed-lab:300:0 --seeds 0..9",
@@ -83,12 +82,13 @@ fn a_report_stands_alone_and_says_what_it_shows() {
     ] {
         assert!(page.contains(text), "{text}");
     }
+    insta::assert_snapshot!(page.split_once("<b>395.0</b>").unwrap().1.split_once("</small>").unwrap().0, @r#" min<small><span class="good">74% lower</span>, better in 10 of 10"#);
     let (_, below_pairs) = page.split_once("<h2>Metrics</h2>").unwrap();
     // Each of the three charts has one curve per policy, colored by CSS class to follow the theme.
     for curve in 0..3 {
         assert_eq!(below_pairs.matches(&format!("class=\"stroke-c{curve}\"")).count(), 3, "{curve}");
     }
-    assert!(!page.contains("only one seed") && !page.contains("class=\"caution\""));
+    assert!(!page.contains("class=\"caution\""));
     let one = scratch("report_one.html");
     let said = switchyard(&[
         "compare",
@@ -100,7 +100,8 @@ fn a_report_stands_alone_and_says_what_it_shows() {
         one.to_str().unwrap(),
     ]);
     assert_eq!(said.code, 0, "{}", said.err);
-    assert!(std::fs::read_to_string(one).unwrap().contains("<p class=\"caution\">This is only one seed"));
+    let page = std::fs::read_to_string(one).unwrap();
+    insta::assert_snapshot!(page.split_once("<p class=\"caution\">").unwrap().1.split_once("</p>").unwrap().0, @"This is only one seed, and another seed could change the outcome. Add --seeds 0..9 for ten workloads of the same kind.");
 }
 
 #[test]

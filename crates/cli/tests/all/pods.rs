@@ -1,6 +1,6 @@
 //! `switchyard pods`: a small worked example, the published results and errors.
 
-use crate::common::{figures, file, scratch, switchyard, switchyard_with};
+use crate::common::{error_in, figures, file, lines_with, scratch, switchyard, switchyard_with};
 use switchyard_test_data::trace_path;
 
 const NODES: &str = "sn,cpu_milli,memory_mib,gpu,model\n\
@@ -29,24 +29,24 @@ fn each_pod_goes_where_the_policy_says() {
         ["seq,pod,node,gpu_index", "0,two,c,0-1", "1,four,a,0-1-2-3", "2,half,b,0", "3,cpu,a,", "4,more,,"];
     assert_eq!(rows, expected);
     assert!(written.ends_with(",6500,Resources\n"), "{written}");
-    assert_eq!(
-        said.err,
-        "each-nodes.csv: Read 3 nodes from 3 rows.\n\
-        each-pods.csv: Read 5 pods from 5 rows.\nNot used: qos (5 rows).\n\
-        1 pod was not scheduled: more: Needs 4 GPUs; 3.5 are free. 0 of 3 nodes are available: 3 lack GPU.\n"
-    );
-    for line in [
-        "workload                  each-pods.csv",
-        "nodes                     3: 192 CPUs, 10 GPUs",
-        "policy                    packing, ties by name",
-        "scheduled                 4",
-        "not scheduled             1 (Resources 1)",
-        "GPU in use                65.00 % of 10 GPUs",
-        "GPUs touched              7 of 10",
-        "     105         65.00",
-    ] {
-        assert!(said.out.contains(line), "{line}\n{}", said.out);
-    }
+    insta::assert_snapshot!(said.err, @"
+    each-nodes.csv: Read 3 nodes from 3 rows.
+    each-pods.csv: Read 5 pods from 5 rows.
+    Not used: qos (5 rows).
+    1 pod was not scheduled: more: Needs 4 GPUs; 3.5 are free. 0 of 3 nodes are available: 3 lack GPU.
+    ");
+    let rows = ["each-pods.csv", "192 CPUs", "packing", "scheduled  ", "65.00", "7 of 10"];
+    insta::assert_snapshot!(rows.map(|key| lines_with(&said.out, key)).join("\n"), @"
+    workload                  each-pods.csv
+    nodes                     3: 192 CPUs, 10 GPUs
+    policy                    packing, ties by name
+    scheduled                 4
+    not scheduled             1 (Resources 1)
+    GPU in use                65.00 % of 10 GPUs
+          65         65.00                22.00                 62.86
+         105         65.00                22.00                 62.86
+    GPUs touched              7 of 10
+    ");
 }
 
 #[test]
@@ -113,8 +113,8 @@ fn pods_may_come_from_standard_input() {
     let said =
         switchyard_with(&["pods", "-", "--nodes", &nodes, "--policy", "fgd", "--order", "shuffled"], PODS);
     assert_eq!(said.code, 0, "{}", said.err);
-    assert!(said.err.contains("standard input: Read 5 pods from 5 rows."), "{}", said.err);
-    assert!(said.out.contains("fgd, ties by a random order with seed 42"), "{}", said.out);
+    insta::assert_snapshot!(lines_with(&said.err, "standard input"), @"standard input: Read 5 pods from 5 rows.");
+    insta::assert_snapshot!(lines_with(&said.out, "fgd"), @"policy                    fgd, ties by a random order with seed 42");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn the_exit_code_reports_that_nothing_fits() {
     let pods = file("nothing-fits.csv", "name,cpu_milli,memory_mib,num_gpu,gpu_milli\nbig,1,1,8,1000\n");
     let said = switchyard(&["pods", &pods, "--nodes", &nodes, "--policy", "bestfit"]);
     assert_eq!(said.code, 5);
-    assert!(said.err.contains("big: It does not fit on any node, even an empty one."), "{}", said.err);
+    insta::assert_snapshot!(lines_with(&said.err, "big:"), @"1 pod was not scheduled: big: It does not fit on any node, even an empty one. 0 of 3 nodes are available: 3 lack GPU.");
 }
 
 #[test]
@@ -132,29 +132,25 @@ fn errors_suggest_a_fix() {
     let said = |args: &[&str], code: i32| {
         let said = switchyard(&[&["pods"], args].concat());
         assert_eq!((said.code, said.out.as_str()), (code, ""), "{args:?}: {}", said.err);
-        said.err
+        error_in(&said.err)
     };
     let policy = said(&[&pods, "--nodes", &nodes, "--policy", "easy"], 2);
-    assert!(policy.contains("choose one of random, dotprod, clustering, packing, bestfit, fgd"), "{policy}");
+    insta::assert_snapshot!(policy, @r#"error: invalid value 'easy' for '--policy <NAME>': unknown pod policy "easy"; choose one of random, dotprod, clustering, packing, bestfit, fgd"#);
     for demand in ["0", "-1", "many", "130"] {
         let demand = format!("--demand={demand}");
         let error = said(&[&pods, "--nodes", &nodes, "--policy", "fgd", &demand], 2);
-        assert!(error.contains("greater than 0 and at most 100, such as 1.3"), "{error}");
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(error.split_once("': ").unwrap().1, @"expected a multiple of the cluster's GPUs, greater than 0 and at most 100, such as 1.3");
+        }
     }
     let swapped = said(&[&nodes, "--nodes", &pods, "--policy", "fgd"], 3);
-    assert!(
-        swapped.ends_with("error: mistakes-pods.csv, line 1: missing column sn; expected a header with sn,cpu_milli,memory_mib,gpu,model\n"),
-        "{swapped}"
-    );
+    insta::assert_snapshot!(swapped, @"error: mistakes-pods.csv, line 1: missing column sn; expected a header with sn,cpu_milli,memory_mib,gpu,model");
     let bad = file("bad-pods.csv", &PODS.replace(",500,", ",5000,"));
     let bad = said(&[&bad, "--nodes", &nodes, "--policy", "fgd"], 3);
-    assert!(bad.contains("bad-pods.csv, line 4, field 5 (gpu_milli): expected"), "{bad}");
+    insta::assert_snapshot!(bad, @r#"error: bad-pods.csv, line 4, field 5 (gpu_milli): expected thousandths of a GPU, from 1 to 1000 (or 0 for a pod without GPUs), found "5000""#);
     let cpu_only = file("cpu-only.csv", "name,cpu_milli,memory_mib,num_gpu,gpu_milli\np,1,1,0,0\n");
     let none = said(&[&cpu_only, "--nodes", &nodes, "--policy", "fgd", "--demand", "1.3"], 2);
-    assert!(
-        none.ends_with("none of the 1 pods requests a GPU, so GPU demand can't be increased\n"),
-        "{none}"
-    );
+    insta::assert_snapshot!(none, @"error: none of the 1 pods requests a GPU, so GPU demand can't be increased");
     let unwritable =
         said(&[&pods, "--nodes", &nodes, "--policy", "fgd", "--placements", "no-such-folder/p.csv"], 4);
     assert!(unwritable.contains("can't write no-such-folder/p.csv"), "{unwritable}");
@@ -165,5 +161,5 @@ fn help_has_an_example() {
     let said = switchyard(&["pods", "--help"]);
     assert_eq!(said.code, 0);
     assert!(said.out.contains("--policy fgd --demand 1.3 --seed 42"), "{}", said.out);
-    assert!(said.out.contains("5  no job could run"), "{}", said.out);
+    insta::assert_snapshot!(lines_with(&said.out, "    5  "), @"    5  no job could run, or the simulation stalled with jobs pending");
 }

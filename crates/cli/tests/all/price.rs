@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{figures, file, sentences_with, switchyard};
 
 /// On two nodes of 8 GPUs, a job holds one node for an hour, and writes one checkpoint of 15 minutes.
 fn run_of(command: &str, test: &str, options: &str) -> Vec<String> {
@@ -77,13 +77,8 @@ fn a_what_if_prices_the_waste_and_the_cluster() {
     let answer =
         figures(&words(&run_of("compare", "what-if", "--policy easy --price 2.5 --what-if checkpoint=off")));
     assert_eq!(answer["bars"][0]["values_usd"], json!([5.0, 0.0]));
-    assert_eq!(
-        answer["headline"],
-        "Without checkpoints, the number of wasted GPU-hours drops from 2 ($5.00) to 0 ($0.00)."
-    );
-    assert!(
-        answer["method"].as_str().unwrap().ends_with("At $2.50 per GPU-hour, the cluster costs $960 a day.")
-    );
+    insta::assert_snapshot!(answer["headline"].as_str().unwrap(), @"Without checkpoints, the number of wasted GPU-hours drops from 2 ($5.00) to 0 ($0.00).");
+    insta::assert_snapshot!(sentences_with(answer["method"].as_str().unwrap(), "$2.50"), @"At $2.50 per GPU-hour, the cluster costs $960 a day.");
 }
 
 #[test]

@@ -30,7 +30,9 @@ fn a_poor_fit_comes_first_and_names_the_missing_input() {
         assert_eq!([&recorded["fit"], &recorded["missing_input"]], ["poor", "outages"]);
         assert_eq!(recorded["by_week"].as_array().unwrap().len(), 2);
         let out = switchyard(&args).out;
-        assert!(out.starts_with("The replay fits the trace poorly."), "{out}");
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(out.split_once(". ").unwrap().0, @"The replay fits the trace poorly");
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! What `run` does with requests and faults that come close together.
 
-use crate::common::{Said, file, switchyard};
+use crate::common::{Said, file, lines_with, switchyard};
 
 /// Runs jobs on nodes of 8 GPUs, and prints the events.
 fn run(name: &str, nodes: u32, keys: &str, jobs: &[&str], interventions: &[(&str, &str)]) -> Said {
@@ -30,7 +30,10 @@ fn a_release_follows_its_hold_through_an_election() {
         ("31.5 s", r#"{"order": {"release": 2}}"#),
     ];
     let said = run("undo", 1, r#""instant": true"#, &jobs, &orders);
-    assert!(said.out.contains("00:03:25.000  Job 2 started."), "{}", said.out);
+    insta::assert_snapshot!(lines_with(&said.out, "00:03:25.000"), @"
+    00:03:25.000  Job 1 completed.
+    00:03:25.000  Job 2 started.
+    ");
 }
 
 #[test]
@@ -44,7 +47,10 @@ fn a_failover_keeps_a_conservative_reservation() {
     let path = crate::common::scratch("failover.json");
     let said =
         switchyard(&["run", path.to_str().unwrap(), "--events", "--policy", "conservative+order=wfp3"]);
-    assert!(said.out.contains("00:30:00.000  Job 2 completed."), "{}", said.out);
+    insta::assert_snapshot!(lines_with(&said.out, "00:30:00.000"), @"
+    00:30:00.000  Job 2 completed.
+    00:30:00.000  Job 3 started.
+    ");
 }
 
 #[test]
@@ -84,7 +90,7 @@ fn a_distant_reservation_moves_no_job() {
         Vec::from_iter(events.lines().filter(|line| line.ends_with("completed.")).map(str::to_owned))
     };
     assert_eq!((ends(&with).len(), ends(&with)), (3, ends(&without)));
-    assert!(with.contains("from day 41, 00:00:00 to day 42"), "{with}");
+    insta::assert_snapshot!(lines_with(&with, "day 41"), @r#"00:05:33.000  You reserved n1 from day 41, 00:00:00 to day 42, 00:00:00 as "x"."#);
 }
 
 #[test]
@@ -97,18 +103,18 @@ fn a_run_in_which_nothing_can_start_says_why() {
         &[job],
         &[],
     );
-    assert!(said.code == 5 && said.err.contains("can never be admitted"), "{}", said.err);
+    assert_eq!(said.code, 5, "{}", said.err);
+    insta::assert_snapshot!(said.err.lines().last().unwrap(), @"Job 1 stays pending. Job 1 can never be admitted. The most that p can ever get is 8 GPUs.");
 }
 
 #[test]
 fn the_summary_has_a_request_that_lacks_a_quorum() {
     let asked = [("20 s", CRASH_A), ("30 s", r#"{"order": {"remove_replica": "A"}}"#)];
     let said = run("no-quorum", 1, r#""replicas": 2, "until": "1 min""#, &[], &asked);
-    assert!(
-        said.err.contains("1 request can't commit without a quorum; a membership change"),
-        "{}",
-        said.err
-    );
+    insta::assert_snapshot!(lines_with(&said.err, "quorum"), @"
+    quorum          lost: 1 of 2 replicas is working, but a quorum needs 2
+    waiting         1 request can't commit without a quorum; a membership change
+    ");
 }
 
 #[test]
@@ -119,12 +125,12 @@ fn a_job_with_no_requeue_fails_with_its_node() {
         "fleet": {"name": "x", "classes": [{"name": "n", "count": 2, "node": {"cpus": 8, "gpus": 8}, "nodes_per_rack": 2}]},
         "interventions": [{"at": "2 min", "do": {"crash_node": "n0"}}]}"#;
     let said = switchyard(&["run", &file("no-requeue.json", scenario), "--events"]);
-    assert!(said.out.contains("Job 1 failed because it lost a node."), "{}", said.out);
+    insta::assert_snapshot!(lines_with(&said.out, "Job 1").lines().last().unwrap(), @"00:02:20.134  Job 1 failed because it lost a node.");
 }
 
 #[test]
 fn a_jobs_own_checkpoints_take_time() {
     let job = r#""at": "0 s", "runs": "1 h", "limit": "2 h", "nodes": 1, "checkpoint": "10 min""#;
     let said = run("own-checkpoints", 1, r#""instant": true"#, &[job], &[]);
-    assert!(said.out.contains("01:05:00.000  Job 1 completed."), "{}", said.out);
+    insta::assert_snapshot!(lines_with(&said.out, "01:05:00.000"), @"01:05:00.000  Job 1 completed.");
 }

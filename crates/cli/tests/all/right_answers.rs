@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::common::{Said, figures, file, switchyard, switchyard_with};
+use crate::common::{Said, figures, file, sentences_with, switchyard, switchyard_with};
 
 const ONE: [&str; 6] = ["--nodes", "1", "--cpus", "8", "--gpus", "8"];
 const THREE_HOURS: &str = "submit,runtime,gpus\n0,3600,8\n0,3600,8\n0,3600,8\n";
@@ -170,7 +170,11 @@ fn the_replay_check_names_a_missing_partition() {
         "--slurm-conf",
         &conf("retired.conf", 1, "1-0"),
     ]);
-    assert!((said.out + &said.err).contains("Jobs ran in the partition \"debug\""));
+    insta::assert_snapshot!(sentences_with(&(said.out + &said.err), "\"debug\""), @r#"
+    Jobs ran in the partition "debug", which this cluster doesn't have.
+    Jobs ran in the partition "debug", which this cluster doesn't have.
+    1 job never started: job 2: Can never run: partition "debug" does not exist.
+    "#);
 }
 
 #[test]
@@ -206,10 +210,13 @@ fn zero_memory_is_all_of_it_and_a_newer_queue_replaces_an_older_one() {
             .join(" ")
     };
     let first = answer(&[&noon], "2");
-    assert!(first.contains("No memory is free") && first.contains("it starts at 15:00"), "{first}");
+    insta::assert_snapshot!(sentences_with(&first, "No memory"), @"No memory is free.");
+    insta::assert_snapshot!(sentences_with(&first, "at 15:00"), @"If every job runs to its time limit, it starts at 15:00.");
     assert!(!first.contains("(by "), "{first}");
     for files in [[&*noon, &later], [&later, &noon]] {
-        assert!(answer(&files, "4").contains("15:00: 1 node, 1 job running, 1 pending"));
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(sentences_with(&answer(&files, "4"), "15:00:"), @"Tue 10 Mar 2026, 15:00: 1 node, 1 job running, 1 pending Your job 4 should start around 17:06 if no other job is submitted.");
+        }
     }
 }
 

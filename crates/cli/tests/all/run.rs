@@ -1,6 +1,6 @@
 //! `switchyard run`: the whole cluster from a scenario file.
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{error_in, figures, file, lines_with, switchyard};
 
 const SCENARIO: &str = r#"{
     "version": 1, "name": "a few jobs", "seed": 7, "policy": "easy",
@@ -38,8 +38,11 @@ fn a_trace_is_found_beside_its_scenario_and_fitted_to_the_cluster() {
         "fleet": {"name": "f", "classes": [{"name": "n", "count": 2, "node": {"cpus": 4, "memory_mib": 1024}, "nodes_per_rack": 2}]}}"#;
     let said = switchyard(&["run", &file("beside.json", scenario)]);
     assert_eq!(said.code, 0, "{}", said.err);
-    assert!(said.err.starts_with("beside.swf: Read 1 job from 1 row"), "{}", said.err);
-    assert!(said.err.contains("Scaled to 2 nodes, 8 CPUs, 0 GPUs: 1 job in total."), "{}", said.err);
+    insta::assert_snapshot!(lines_with(&said.err, "1 job"), @"
+    beside.swf: Read 1 job from 1 row (Standard Workload Format).
+    Scaled to 2 nodes, 8 CPUs, 0 GPUs: 1 job in total.
+    1 job: scaled by the ratio of the two cluster sizes (job 1).
+    ");
     assert!(said.out.contains("digest"), "{}", said.out);
 }
 
@@ -48,18 +51,13 @@ fn a_bad_scenario_gives_a_message_and_an_exit_code() {
     let said = |name, text: &str| {
         let said = switchyard(&["run", &file(name, text)]);
         assert_eq!(said.code, 3, "{}", said.err);
-        said.err
+        error_in(&said.err)
     };
     let key = said("key.json", &SCENARIO.replace("\"seed\": 7", "\"sead\": 7"));
     assert!(key.starts_with("error: key.json: scenario, line 2, column") && key.contains("sead"), "{key}");
-    assert!(
-        said("policy.json", &SCENARIO.replace("\"easy\"", "\"eazy\"")).contains("choose one of fcfs, easy,")
-    );
+    insta::assert_snapshot!(said("policy.json", &SCENARIO.replace("\"easy\"", "\"eazy\"")), @r#"error: policy.json: unknown policy "eazy"; choose one of fcfs, easy, slurm, kueue, volcano, kai. Less common policies: sjf, easy-machine, easy-aggregate, conservative, conservative-replan, conservative-machine, multifactor-v01-strict, multifactor-v01-easy, multifactor-strict, multifactor-easy, multifactor-slurm, kubernetes, kubernetes-pack, kube-scheduler, kube-scheduler-pack, first-fit-fifo, first-fit-random, first-fit-largest, first-fit-preempt, slurm-block, slurm-tree, volcano-binpack, srtf, rr, priority"#);
     let generator = said("generator.json", &SCENARIO.replace("seed-lab-v01", "lubin"));
-    assert!(
-        generator.contains("unknown generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab,"),
-        "{generator}"
-    );
+    insta::assert_snapshot!(generator, @r#"error: generator.json: unknown generator "lubin"; choose one of seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, lublin-batch, lublin-interactive, lublin-typeless, yard, level"#);
 }
 
 /// Runs a scenario in which A leads from the first second on, and every message takes 10 ms.
@@ -122,7 +120,8 @@ fn a_run_waits_for_the_answer_to_its_last_request() {
     }
     let lost = r#"{"at": "5 s", "do": {"crash_replica": "A"}}, {"at": "7 s", "do": {"set_backfill": false}}"#;
     let said = led_by_a("no-answer", r#""replicas": 1"#, lost, &[]);
-    assert!(said.code == 5 && said.err.contains("an operator request is still unanswered"), "{}", said.err);
+    assert_eq!(said.code, 5, "{}", said.err);
+    insta::assert_snapshot!(said.err.lines().last().unwrap(), @"Stopped at 1-00:18:26 because the simulation stalled: an operator request is still unanswered. Use --until to keep running.");
 }
 
 #[test]
@@ -152,8 +151,7 @@ fn events_say_why_a_stale_candidate_gets_no_vote() {
         interventions,
         &["--events", "--until", "40"],
     );
-    let refusal = "Replica B rejected C's pre-vote request for term 2. C's log is behind";
-    assert_eq!(said.out.matches(refusal).count(), 1, "{}", said.out);
+    insta::assert_snapshot!(lines_with(&said.out, "B rejected"), @"00:00:14.947  Replica B rejected C's pre-vote request for term 2. C's log is behind: both end in term 1, but C's at index 2 and B's at index 4.");
 }
 
 const ONE_JOB: &str =
@@ -163,12 +161,8 @@ const ONE_JOB: &str =
 fn events_name_no_user_where_a_job_has_none() {
     let said =
         led_by_a("no-user", ONE_JOB, r#"{"at": "5 s", "do": "make_storage_read_only"}"#, &["--events"]);
-    assert!(
-        said.out.contains("00:00:05.000  You made the controller's state directory read-only.\n"),
-        "{}",
-        said.out
-    );
-    assert!(said.out.contains("A job was rejected"), "{}", said.out);
+    insta::assert_snapshot!(lines_with(&said.out, "00:00:05.000"), @"00:00:05.000  You made the controller's state directory read-only.");
+    insta::assert_snapshot!(lines_with(&said.out, "rejected"), @"00:00:10.041  A job was rejected: I/O error writing script/environment to file. It was not given a job ID.");
 }
 
 #[test]
@@ -227,14 +221,7 @@ fn a_job_in_a_higher_partition_preempts_another() {
         .unwrap()
         .replace(r#""partition": "urgent""#, r#""partition": "urgnet""#);
     let said = switchyard(&["run", &file("misspelled.json", &misspelled)]);
-    assert_eq!(said.code, 3);
-    assert!(
-        said.err.contains(
-            "workload.jobs[1].partition: the site has no partition \"urgnet\"; it has batch, urgent"
-        ),
-        "{}",
-        said.err
-    );
+    insta::assert_snapshot!(said.error(3), @r#"error: misspelled.json: scenario: workload.jobs[1].partition: the site has no partition "urgnet"; it has batch, urgent"#);
 }
 
 #[test]
@@ -268,12 +255,13 @@ fn a_lost_majority_is_reported_even_if_the_leader_is_dead() {
     let interventions =
         ["A", "B", "C"].map(kill).join(",") + r#", {"at": "50 s", "do": {"restart_replica": "B"}}"#;
     let run = |flags: &[&str]| led_by_a("lost-majority", ONE_JOB, &interventions, flags);
-    let cause = "2 of 5 replicas are working, but a quorum needs 3";
     let said = run(&["--events", "--json", "--until", "60"]);
     let lines: Vec<&str> = said.out.lines().filter(|line| line.contains("quorum_")).collect();
     assert_eq!(lines.len(), 2, "{}", said.out);
-    assert!(lines[0].starts_with(r#"{"at_s":30.0,"kind":"quorum_lost""#) && lines[0].contains(cause));
+    assert!(lines[0].starts_with(r#"{"at_s":30.0,"kind":"quorum_lost""#));
+    let lost: serde_json::Value = serde_json::from_str(lines[0]).unwrap();
+    insta::assert_snapshot!(lost["text"].as_str().unwrap(), @"The control plane lost its quorum: 2 of 5 replicas are working, but a quorum needs 3.");
     assert!(lines[1].starts_with(r#"{"at_s":50.0,"kind":"quorum_restored""#));
-    assert!(!said.err.contains(cause) && said.err.contains(&run(&["--until", "60"]).out));
-    assert!(led_by_a("no-majority", ONE_JOB, &interventions, &["--until", "40"]).out.contains(cause));
+    assert!(!said.err.contains("2 of 5") && said.err.contains(&run(&["--until", "60"]).out));
+    insta::assert_snapshot!(lines_with(&led_by_a("no-majority", ONE_JOB, &interventions, &["--until", "40"]).out, "2 of 5"), @"quorum          lost: 2 of 5 replicas are working, but a quorum needs 3");
 }

@@ -9,7 +9,7 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{InputTable, SimTime};
 use switchyard_sim::Command;
 
-use crate::common::{figures, file, scratch, switchyard};
+use crate::common::{error_in, figures, file, lines_with, scratch, switchyard};
 
 const SHORTEST: &str = "fn priority(job) { -job.limit_minutes }\n";
 const JOBS: [&str; 2] = ["--generate", "yard:150:1"];
@@ -64,7 +64,7 @@ fn a_scenario_can_hold_a_script() {
 
     let later = json!({"interventions": [{"at": "1 min", "do": {"set_script": "fn priority(job) {\n job.runtime }"}}]});
     let said = switchyard(&["run", &scenario("script-later.json", &later)]);
-    assert!(said.code == 2 && said.err.contains("line 2: a job has no field \"runtime\""), "{}", said.err);
+    insta::assert_snapshot!(said.error(2), @r#"error: your scheduler failed: line 2: a job has no field "runtime"; a scheduler can't know a job's real runtime, only its limit_minutes (for job 25)"#);
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn errors_give_the_line() {
         said.err
     );
     let said = replay("kueue", &file("kueue.rhai", SHORTEST));
-    assert!(said.code == 2 && said.err.contains("can't run your scheduler"), "{}", said.err);
+    insta::assert_snapshot!(said.error(2), @"error: policy kueue+script=58498141 does its own ordering and placement, so it can't run your scheduler; use fcfs, easy, conservative or slurm");
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn what_a_script_prints_goes_to_standard_error() {
         &["run", &stored, "--script", &script],
     ] {
         let said = switchyard(command);
-        assert_eq!(said.err.matches("Your script printed:\nhello 3\n").count(), 1, "{}", said.err);
+        assert_eq!(said.err.matches(":\nhello 3\n").count(), 1, "{}", said.err);
         assert!(said.code == 0 && !said.out.contains("hello"), "{}", said.out);
     }
     let script = file("prints-and-fails.rhai", "fn priority(job) { print(7); throw job }");
@@ -109,10 +109,12 @@ fn a_mistake_is_an_error_in_a_script_file_and_a_note_in_a_scenario() {
     let said = switchyard(
         &[&["replay", "--policy", "easy", "--script", &file("typo.rhai", text)], &JOBS[..]].concat(),
     );
-    assert!(said.code != 0 && said.err.contains("did you mean node_score?"), "{}", said.err);
+    assert_ne!(said.code, 0);
+    insta::assert_snapshot!(error_in(&said.err), @"error: typo.rhai: line 1: nothing calls fn nodescore; did you mean node_score?");
     let stored = json!({"interventions": [{"at": "1 min", "do": {"set_script": text}}]});
     let said = switchyard(&["run", &scenario("script-typo.json", &stored)]);
-    assert!(said.code == 0 && said.err.contains("did you mean node_score?"), "{}", said.err);
+    assert_eq!(said.code, 0, "{}", said.err);
+    insta::assert_snapshot!(lines_with(&said.err, "node_score"), @"Your script, line 1: nothing calls fn nodescore; did you mean node_score?");
 }
 
 /// On one CPU, the first job runs while the others arrive. The last one is predicted to be shorter, so the waits are 0, 150 and 80 s.
@@ -216,22 +218,17 @@ fn textbook_policies_need_no_script() {
     let arrivals = file("textbook-arrivals.csv", "Process,Arrival Time,Burst Time\nP1,0,9\nP2,1,2\nP3,2,3\n");
     let ranked = file("textbook-ranked.csv", "Process,Burst Time,Priority\nP1,6,3\nP2,4.5,1\nP3,3,2\n");
     for (table, flags, wait) in [
-        (&arrivals, &["--policy=srtf"][..], "2 s"),
-        (&arrivals, &["--policy=rr", "--param=quantum=2s"], "3.33 s"),
-        (&ranked, &["--policy=priority"], "4 s"),
-        (&ranked, &["--policy=priority", "--param=first=highest"], "5 s"),
+        (&arrivals, &["--policy=srtf"][..], 2.0),
+        (&arrivals, &["--policy=rr", "--param=quantum=2s"], 10.0 / 3.0),
+        (&ranked, &["--policy=priority"], 4.0),
+        (&ranked, &["--policy=priority", "--param=first=highest"], 5.0),
     ] {
-        let said = switchyard(&[&["replay", table], flags].concat());
-        assert!(
-            said.out.contains(&format!("waits {wait} on average")),
-            "{flags:?}: {}{}",
-            said.out,
-            said.err
-        );
+        let found = figures(&[&["replay", table], flags].concat())["mean_wait_s"].as_f64().unwrap();
+        assert!((found - wait).abs() < 0.005, "{flags:?}: {found}");
     }
     // The column is read even if the first policy has no use for it.
     let compared = switchyard(&["compare", &ranked, "--policies=fcfs,priority"]).out;
-    assert!(compared.contains("under priority: 4 s"), "{compared}");
+    insta::assert_snapshot!(compared.lines().next().unwrap(), @"Waits are shortest under priority: 4 s on average, compared with 5.5 s under fcfs. No size of job waits much longer than under fcfs.");
 }
 
 /// The jobs first start at 0, 2 and 4 s.

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::common::{file, switchyard};
+use crate::common::{file, sentences_with, switchyard};
 
 /// The JSON and the notes of a replay on two DGX H100 nodes.
 fn replay(jobs: &str, options: &str) -> (Value, String) {
@@ -24,7 +24,7 @@ fn jobs_and_demand_share_a_clock() {
         "services-days.csv",
         "time,replicas\n2026-01-05 21:00,2\n2026-01-06 18:00,0\n2026-01-07 08:00,1\n",
     );
-    for (demand, point) in [("0h:0/8h:2/18h:0", "20:00 of"), (&*demand, "20:00 on day 2 of")] {
+    let note = |demand: &str| {
         let options = format!("--policy kai --service chat:gpus=8,min=0,max=2,demand={demand}");
         let (result, notes) = replay(&jobs, &options);
         assert_eq!(
@@ -32,8 +32,10 @@ fn jobs_and_demand_share_a_clock() {
             (&0.0.into(), &0.0.into()),
             "{demand}"
         );
-        assert!(notes.contains(&format!("so the run starts at {point} the demand")), "{notes}");
-    }
+        sentences_with(&notes, "2026, 20:00")
+    };
+    insta::assert_snapshot!(note("0h:0/8h:2/18h:0"), @"The first job is submitted on Tue 6 Jan 2026, 20:00 (UTC), so the run starts at 20:00 of the demand of chat.");
+    insta::assert_snapshot!(note(&demand), @"The first job is submitted on Tue 6 Jan 2026, 20:00 (UTC), so the run starts at 20:00 on day 2 of the demand of chat.");
     let (result, _) =
         replay(&jobs, "--policy kai --service chat:gpus=8,min=0,start=0,demand=0h:0/8h:2/18h:0");
     assert_eq!(result["service_evictions"], 1.0);
@@ -69,7 +71,8 @@ fn a_mix_leaves_room_for_a_service_or_warns() {
         switchyard(&words.split(' ').collect::<Vec<_>>()).err.split_whitespace().collect::<Vec<_>>().join(" ")
     };
     let (default, chosen) = (notes(""), notes(" --load 90%gpu"));
-    assert!(default.contains("load is set to 65%") && !default.contains("overloaded"), "{default}");
+    assert!(!default.contains("overloaded"), "{default}");
+    insta::assert_snapshot!(sentences_with(&default, "65%"), @"Inference needs 25% of the GPUs on average, so the mix's load is set to 65%.");
     assert!(chosen.contains("overloaded (115% load"), "{chosen}");
 }
 
@@ -78,10 +81,8 @@ fn replicas_outlive_the_time_limit_of_their_partition() {
     let jobs = file("services-limited.csv", "submit,runtime,nodes,gpus\n0,1h,1,8\n");
     let conf = file("services-slurm.conf", "PartitionName=gpu Nodes=ALL Default=YES MaxTime=12:00:00\n");
     let (result, notes) = replay(&jobs, &format!("--slurm-conf {conf} --service chat:gpus=8,max=1"));
-    assert!(
-        number(&result["served_share"]) > 0.999 && notes.contains("exempt from the time limit"),
-        "{notes}"
-    );
+    assert!(number(&result["served_share"]) > 0.999, "{notes}");
+    insta::assert_snapshot!(sentences_with(&notes, "exempt"), @"The replicas of chat are assumed to be exempt from the time limit of partition gpu.");
 }
 
 #[test]

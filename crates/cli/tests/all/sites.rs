@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{error_in, figures, file, switchyard};
 use serde_json::{Value, json};
 use switchyard_model::{
     AdvanceReservation, Association, JobConstraints, NodeId, Partition, Qos, ResourceCap, SimTime, Site,
@@ -73,7 +73,7 @@ fn the_example_can_be_replayed() {
     let args = ["explain", "2", &trace, "--at", "2", "--nodes", "4", "--cpus", "8", "--site", &site];
     let told = figures(&[&args[..], &["--policy", "easy"]].concat());
     assert_eq!(told["predicted_start_s"], 10_800.0);
-    assert_eq!(told["reason"], "Needs 4 nodes; nodes are reserved for other users (\"course\").");
+    insta::assert_snapshot!(told["reason"].as_str().unwrap(), @r#"Needs 4 nodes; nodes are reserved for other users ("course")."#);
     let replay = ["replay", &trace, "--nodes", "4", "--cpus", "8", "--site", &site, "--policy", "easy"];
     assert_eq!(figures(&replay)["max_wait_s"], 10_799.0);
 }
@@ -86,56 +86,21 @@ fn invalid_values_are_refused_with_their_location() {
         let args = ["replay", &trace, "--nodes", "4", "--cpus", "8", "--policy", "fcfs", "--site", &site];
         let said = switchyard(&args);
         assert_eq!((said.code, said.out.as_str()), (3, ""), "{}", said.err);
-        said.err
+        error_in(&said.err)
     };
     let kept = |start: u64, end: u64, nodes: Value| json!({"reservations": [{"name": "r", "start": start, "end": end, "nodes": nodes}]});
-    for (site, sentence) in [
-        (
-            kept(20_000_000, 10_000_000, json!([0])),
-            "sites-refused.json: reservations, entry 1 (\"r\"): it ends at 10 s but starts at 20 s; \"end\" must be after \"start\"",
-        ),
-        (kept(0, 1, json!([0, 4])), "entry 1 (\"r\"): node 4 does not exist; the cluster has nodes 0 to 3"),
-        (kept(0, 1, json!([])), "the node list is empty"),
-        (
-            json!({"partitions": [{"name": "p"}, {"name": "q"}, {"name": "p"}]}),
-            "partitions, entry 3 (\"p\"): entry 1 has the same name; names must be unique",
-        ),
-        (
-            json!({"partitions": [{"name": "p", "nodes": [9]}]}),
-            "partitions, entry 1 (\"p\"): node 9 does not exist",
-        ),
-        (
-            json!({"partitions": [{"name": "p", "default": true}, {"name": "q", "default": true}]}),
-            "partitions, entry 2 (\"q\"): entry 1 is also the default",
-        ),
-        (
-            json!({"partitions": [{"name": "p", "max_time": 1, "default_time": 2}]}),
-            "default_time is longer than max_time",
-        ),
-        (json!({"qos": [{"name": "a"}, {"name": "a"}]}), "qos, entry 2 (\"a\"): entry 1 has the same name"),
-        (json!({"qos": [{}]}), "qos, entry 1 (\"\"): the name is missing"),
-        (
-            json!({"qos": [{"name": "a", "preempt": ["b"]}]}),
-            "it preempts \"b\", which is not listed under qos",
-        ),
-        (
-            json!({"associations": [{"account": "a", "parent": "b"}]}),
-            "associations, entry 1 (\"a\"): its parent \"b\" is not listed under associations",
-        ),
-        (
-            json!({"associations": [{"account": "a", "parent": "b"}, {"account": "b", "parent": "a"}]}),
-            "associations, entry 1 (\"a\"): the account is its own ancestor",
-        ),
-        (
-            json!({"associations": [{"account": "a"}, {"account": "a", "user": "u", "parent": "a"}]}),
-            "associations, entry 2 (\"u in a\"): only accounts can have a parent",
-        ),
-        (
-            json!({"associations": [{"account": "a", "user": "u"}, {"account": "a", "user": "u"}]}),
-            "entry 1 has the same name",
-        ),
-    ] {
-        let err = said(site);
-        assert!(err.contains(sentence), "{err}");
-    }
+    insta::assert_snapshot!(said(kept(20_000_000, 10_000_000, json!([0]))), @r#"error: sites-refused.json: reservations, entry 1 ("r"): it ends at 10 s but starts at 20 s; "end" must be after "start""#);
+    insta::assert_snapshot!(said(kept(0, 1, json!([0, 4]))), @r#"error: sites-refused.json: reservations, entry 1 ("r"): node 4 does not exist; the cluster has nodes 0 to 3"#);
+    insta::assert_snapshot!(said(kept(0, 1, json!([]))), @r#"error: sites-refused.json: reservations, entry 1 ("r"): the node list is empty; list some nodes, or omit "nodes" to give a partition all nodes"#);
+    insta::assert_snapshot!(said(json!({"partitions": [{"name": "p"}, {"name": "q"}, {"name": "p"}]})), @r#"error: sites-refused.json: partitions, entry 3 ("p"): entry 1 has the same name; names must be unique"#);
+    insta::assert_snapshot!(said(json!({"partitions": [{"name": "p", "nodes": [9]}]})), @r#"error: sites-refused.json: partitions, entry 1 ("p"): node 9 does not exist; the cluster has nodes 0 to 3"#);
+    insta::assert_snapshot!(said(json!({"partitions": [{"name": "p", "default": true}, {"name": "q", "default": true}]})), @r#"error: sites-refused.json: partitions, entry 2 ("q"): entry 1 is also the default; only one partition can be the default"#);
+    insta::assert_snapshot!(said(json!({"partitions": [{"name": "p", "max_time": 1, "default_time": 2}]})), @r#"error: sites-refused.json: partitions, entry 1 ("p"): default_time is longer than max_time, so jobs without a time limit could never run"#);
+    insta::assert_snapshot!(said(json!({"qos": [{"name": "a"}, {"name": "a"}]})), @r#"error: sites-refused.json: qos, entry 2 ("a"): entry 1 has the same name; names must be unique"#);
+    insta::assert_snapshot!(said(json!({"qos": [{}]})), @r#"error: sites-refused.json: qos, entry 1 (""): the name is missing; add one"#);
+    insta::assert_snapshot!(said(json!({"qos": [{"name": "a", "preempt": ["b"]}]})), @r#"error: sites-refused.json: qos, entry 1 ("a"): it preempts "b", which is not listed under qos; add that QOS or remove the reference"#);
+    insta::assert_snapshot!(said(json!({"associations": [{"account": "a", "parent": "b"}]})), @r#"error: sites-refused.json: associations, entry 1 ("a"): its parent "b" is not listed under associations; add that account or remove the parent"#);
+    insta::assert_snapshot!(said(json!({"associations": [{"account": "a", "parent": "b"}, {"account": "b", "parent": "a"}]})), @r#"error: sites-refused.json: associations, entry 1 ("a"): the account is its own ancestor; correct its parent or the parent of an account above it"#);
+    insta::assert_snapshot!(said(json!({"associations": [{"account": "a"}, {"account": "a", "user": "u", "parent": "a"}]})), @r#"error: sites-refused.json: associations, entry 2 ("u in a"): only accounts can have a parent; set it on the account instead"#);
+    insta::assert_snapshot!(said(json!({"associations": [{"account": "a", "user": "u"}, {"account": "a", "user": "u"}]})), @r#"error: sites-refused.json: associations, entry 2 ("u in a"): entry 1 has the same name; names must be unique"#);
 }

@@ -1,6 +1,6 @@
 //! Slurm's schedulers from the command line: published rows, a cluster's own `slurm.conf`, preemption.
 
-use crate::common::{figures, file, scratch, switchyard};
+use crate::common::{error_in, figures, file, lines_with, scratch, switchyard};
 use switchyard_test_data::recording_path;
 
 fn lab(args: &[&str]) -> serde_json::Value {
@@ -100,14 +100,12 @@ fn a_clusters_own_configuration() {
         (&figures["nodes"], &figures["cpus"], &figures["gpus"]),
         (&16.into(), &128.into(), &32.into())
     );
-    for line in [
-        "lab.conf, line 5: SelectTypeParameters=CR_Core doesn't track memory, so jobs get as much as they request.\n",
-        "lab.conf, line 6: unknown scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5).\n",
-        "lab.conf, line 15: OverTimeLimit is not modeled, so the real schedule may differ.\n",
-        "lab.conf, line 2: these settings don't affect scheduling (line numbers in parentheses): SlurmctldHost (2).\n",
-    ] {
-        assert!(said.err.contains(line), "{line}: {}", said.err);
-    }
+    insta::assert_snapshot!(lines_with(&said.err, "lab.conf, line"), @r#"
+    lab.conf, line 5: SelectTypeParameters=CR_Core doesn't track memory, so jobs get as much as they request.
+    lab.conf, line 15: OverTimeLimit is not modeled, so the real schedule may differ.
+    lab.conf, line 2: these settings don't affect scheduling (line numbers in parentheses): SlurmctldHost (2).
+    lab.conf, line 6: unknown scheduler parameter "bf_wndow"; check its spelling in slurm.conf(5).
+    "#);
 }
 
 #[test]
@@ -142,7 +140,7 @@ fn partitions_hold_jobs_apart() {
         std::fs::read_to_string(to).unwrap(),
         "job_id,submit,start,end,nodes\n0,0,0,50,0\n1,1,50,100,0\n"
     );
-    assert!(said.err.contains("1 job never started: job 2: "), "{}", said.err);
+    insta::assert_snapshot!(lines_with(&said.err, "job 2:"), @r#"1 job never started: job 2: Requests 10 min, over the time limit of partition "left". The partition's maximum time limit is 2 min."#);
 }
 
 /// A trace that was recorded on a small cluster, with the configuration of that cluster.
@@ -168,8 +166,7 @@ fn a_custom_site_file() {
     let all = lab(&["--preempt", "qos"]);
     assert_ne!(figures["preemptions"], all["preemptions"], "here q500 may preempt nobody");
     let circle = args(&file("circle.json", &site.replace("\"priority\": 0}", "\"preempt\": [\"q1000\"]}")));
-    assert_eq!(circle.code, 3);
-    assert!(circle.err.contains("circle.json: the QOS preempt lists form a loop"), "{}", circle.err);
+    insta::assert_snapshot!(circle.error(3), @"error: circle.json: the QOS preempt lists form a loop: q0 preempts q1000 preempts q0; remove one of the entries");
 }
 
 #[test]
@@ -178,20 +175,16 @@ fn mistakes_in_a_configuration_have_their_line() {
         let conf = file("wrong.conf", &format!("NodeName=n1 CPUs=4\n{text}\n"));
         let said = switchyard(&["replay", "--generate", "yard:9:1", "--slurm-conf", &conf]);
         assert_eq!((said.code, said.out.as_str()), (3, ""), "{text}: {}", said.err);
-        said.err
+        error_in(&said.err)
     };
-    for (text, expected) in [
-        ("PriorityMaxAge=soon", "error: wrong.conf, line 2: PriorityMaxAge must be a duration such as"),
-        ("PriorityType=priority/fancy", "error: wrong.conf, line 2: PriorityType must be priority/basic or"),
-        ("PreemptMode=SUSPEND,CANCEL", "error: wrong.conf, line 2: PreemptMode must be one of"),
-        ("PreemptType=preempt/qos", "error: wrong.conf: preempt/qos needs a PreemptMode other than OFF"),
-        ("NodeName=n1 CPUs=4", "error: wrong.conf, line 2: node n1 is already defined"),
-        ("Include gone.conf", "error: wrong.conf, line 2: can't include gone.conf: "),
-        ("what is this", "error: wrong.conf, line 2: expected Key=value, found \"what is this\""),
-    ] {
-        let found = said(text);
-        assert!(found.contains(expected), "{text}: {found}");
-    }
+    insta::assert_snapshot!(said("PriorityMaxAge=soon"), @r#"error: wrong.conf, line 2: PriorityMaxAge must be a duration such as 7-0 (days) or 300 (minutes); found "soon""#);
+    insta::assert_snapshot!(said("PriorityType=priority/fancy"), @r#"error: wrong.conf, line 2: PriorityType must be priority/basic or priority/multifactor; found "priority/fancy""#);
+    insta::assert_snapshot!(said("PreemptMode=SUSPEND,CANCEL"), @r#"error: wrong.conf, line 2: PreemptMode must be one of OFF, CANCEL, REQUEUE or SUSPEND; found "SUSPEND,CANCEL""#);
+    insta::assert_snapshot!(said("PreemptType=preempt/qos"), @"error: wrong.conf: preempt/qos needs a PreemptMode other than OFF; set REQUEUE or CANCEL");
+    insta::assert_snapshot!(said("NodeName=n1 CPUs=4"), @"error: wrong.conf, line 2: node n1 is already defined; node names must be unique");
+    // The operating system's own message follows.
+    insta::assert_snapshot!(said("Include gone.conf").rsplit_once(": ").unwrap().0, @"error: wrong.conf, line 2: can't include gone.conf");
+    insta::assert_snapshot!(said("what is this"), @r#"error: wrong.conf, line 2: expected Key=value, found "what is this""#);
     let gone = switchyard(&["replay", "--generate", "yard:9:1", "--slurm-conf", "gone.conf"]);
     assert_eq!(gone.code, 3);
 }
@@ -219,27 +212,21 @@ fn the_files_beside_a_configuration_are_read() {
     assert_eq!(page["fleet"]["classes"][0]["gpu_model"], "h100");
     let replay = ["replay", "--generate", "poisson:9:1", "--slurm-conf", &conf];
     let said = switchyard(&replay);
-    let drained = "gres.conf, line 2: n4: 1 GPU here but 2 in slurm.conf, line 2, which takes precedence (Slurm would drain these nodes).\n";
-    assert!(said.code == 0 && said.err.contains(drained), "{}", said.err);
+    assert_eq!(said.code, 0, "{}", said.err);
+    insta::assert_snapshot!(lines_with(&said.err, "gres.conf, line 2"), @"gres.conf, line 2: n4: 1 GPU here but 2 in slurm.conf, line 2, which takes precedence (Slurm would drain these nodes).");
 
     // Other files can be named explicitly, and errors in them include the location.
     let other = write("other.conf", "SwitchName=a Nodes=n[1-6]\nSwitchName=top Switches=b\n");
     let said = switchyard(&[&replay[..], &["--topology-conf", &other]].concat());
-    assert_eq!(
-        (said.code, said.err.lines().next_back().unwrap()),
-        (3, "error: other.conf, line 2: switch b is not defined; add it or correct the name")
-    );
+    insta::assert_snapshot!(said.error(3), @"error: other.conf, line 2: switch b is not defined; add it or correct the name");
     let alone = |name: &str| figures(&["inspect", folder.join(name).to_str().unwrap()]);
     assert_eq!(
         (&alone("topology.conf")["kind"], &alone("gres.conf")["kind"]),
         (&"topology_conf".into(), &"gres_conf".into())
     );
-    for (name, line) in
-        [("topology.conf", "a: 3 nodes"), ("gres.conf", "gres.conf, line 1: each of 3 nodes: 2 GPUs (h100)")]
-    {
-        let said = switchyard(&["inspect", folder.join(name).to_str().unwrap()]);
-        assert!(said.out.lines().any(|known| known == line), "{}", said.out);
-    }
+    let inspected = |name: &str| switchyard(&["inspect", folder.join(name).to_str().unwrap()]).out;
+    insta::assert_snapshot!(lines_with(&inspected("topology.conf"), "a: "), @"a: 3 nodes");
+    insta::assert_snapshot!(lines_with(&inspected("gres.conf"), "h100"), @"gres.conf, line 1: each of 3 nodes: 2 GPUs (h100)");
 }
 
 /// Accounting data has QOS names but not their priorities.
@@ -250,10 +237,11 @@ fn unknown_qos_priorities_are_reported() {
     let jobs = file("qos.csv", "submit,runtime,cpus,qos\n0,9,8,high\n0,9,8,low\n");
     let site = file("qos.json", r#"{"qos":[{"name":"high","priority":9},{"name":"low"}]}"#);
     let replay = ["replay", &jobs, "--slurm-conf", &conf];
-    let note = "unknown and treated as 0: high, low; set them in a JSON site file (the --site option).";
     let compare = ["compare", &jobs, "--slurm-conf", &conf, "--policies", "slurm-conf,fcfs"];
     for args in [&replay[..], &compare] {
-        assert!(switchyard(args).err.contains(note), "{}", switchyard(args).err);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(lines_with(&switchyard(args).err, "high, low"), @"PriorityWeightQOS: the priority of each of these QOS levels is unknown and treated as 0: high, low; set them in a JSON site file (the --site option).");
+        }
     }
     let known = switchyard(&[&replay[..], &["--site", &site]].concat());
     assert!(known.code == 0 && !known.err.contains("unknown"), "{}", known.err);
@@ -278,7 +266,7 @@ fn jobs_of_a_dump_keep_their_node_constraints() {
     assert_eq!((&there["max_wait_s"], &there["never_started"]), (&3600.0.into(), &0.into()), "{there}");
     let elsewhere =
         switchyard(&["replay", &jobs, "--nodes", "4", "--cpus", "8", "--gpus", "2", "--policy", "easy"]);
-    let said = "4 jobs: requested GPU model is not in this cluster; any model is allowed (first: job 1, \"h100\").\n";
-    assert!(elsewhere.code == 0 && elsewhere.err.contains(said), "{}", elsewhere.err);
+    assert_eq!(elsewhere.code, 0, "{}", elsewhere.err);
+    insta::assert_snapshot!(lines_with(&elsewhere.err, "h100"), @r#"4 jobs: requested GPU model is not in this cluster; any model is allowed (first: job 1, "h100")."#);
     assert!(!elsewhere.err.contains("never started"), "{}", elsewhere.err);
 }

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::common::{figures, file, scratch, switchyard};
+use crate::common::{error_in, figures, file, lines_with, scratch, switchyard};
 
 const SWEEP: [&str; 11] = [
     "sweep",
@@ -77,11 +77,10 @@ fn an_interrupted_sweep_resumes_with_identical_output() {
     std::fs::write(&path, left).unwrap();
     let (again, said) = into(&path, &[]);
     assert_eq!(again, whole);
-    assert!(
-        said.contains("sweep_torn.csv, line 5: the row is incomplete, so its run will be repeated."),
-        "{said}"
-    );
-    assert!(said.contains("sweep_torn.csv: 12 runs (3 already complete)."), "{said}");
+    insta::assert_snapshot!(lines_with(&said, "sweep_torn.csv"), @"
+    sweep_torn.csv, line 5: the row is incomplete, so its run will be repeated.
+    sweep_torn.csv: 12 runs (3 already complete).
+    ");
     // A truncated header, and an empty file.
     for left in [&lines[0][..20], ""] {
         std::fs::write(&path, left).unwrap();
@@ -108,16 +107,15 @@ fn a_file_of_another_sweep_is_refused_and_left_alone() {
         let said = switchyard(&[args, &["-o", path.to_str().unwrap()]].concat());
         assert_eq!((said.code, &*said.out), (code, ""), "{}", said.err);
         assert_eq!(std::fs::read_to_string(&path).unwrap(), whole);
-        said.err
+        error_in(&said.err)
     };
     let mut other = SWEEP.to_vec();
     other[4] = "0..3";
-    assert!(said(&other, 4).contains(
-        "does not belong to this sweep: its rows come from a sweep with different files, options, values or seeds"
-    ));
+    let foreign = said(&other, 4);
+    insta::assert_snapshot!(foreign, @"error: sweep_foreign.csv does not belong to this sweep: its rows come from a sweep with different files, options, values or seeds, or from a different version; choose a different file, or delete it");
     // The same number of runs, but with different jobs, rules or parameters.
     other[4] = "1..3";
-    assert!(said(&other, 4).contains("its rows come from a sweep with different files"));
+    assert_eq!(said(&other, 4), foreign);
     for more in [
         ["--overrun", "extend"],
         ["--param", "bf_interval=60"],
@@ -125,17 +123,17 @@ fn a_file_of_another_sweep_is_refused_and_left_alone() {
         ["--slowdown", "classical"],
     ] {
         let more = [&SWEEP[..], &more, if more[0] == "--nodes" { &["--cpus", "8"] } else { &[] }].concat();
-        assert!(said(&more, 4).contains("its rows come from a sweep with different files"), "{more:?}");
+        assert_eq!(said(&more, 4), foreign, "{more:?}");
     }
     other = SWEEP.to_vec();
     other[8] = "bf_interval=30,60";
-    assert!(said(&other, 4).contains("it has an unexpected column \"bf_window\""));
+    insta::assert_snapshot!(said(&other, 4), @r#"error: sweep_foreign.csv does not belong to this sweep: it has an unexpected column "bf_window"; choose a different file, or delete it"#);
     other = SWEEP.to_vec();
     other.push("--metrics");
-    assert!(said(&other, 4).contains("it has no column \"metric_jobs\""));
+    insta::assert_snapshot!(said(&other, 4), @r#"error: sweep_foreign.csv does not belong to this sweep: it has no column "metric_jobs"; choose a different file, or delete it"#);
     other = SWEEP.to_vec();
     other.extend(["--shard", "1/2"]);
-    assert!(said(&other, 4).contains("it has no column \"shard\""));
+    insta::assert_snapshot!(said(&other, 4), @r#"error: sweep_foreign.csv does not belong to this sweep: it has no column "shard"; choose a different file, or delete it"#);
     let letter = file("sweep_letter.csv", "Dear Sir,\nplease do not overwrite me.\n");
     let refused = switchyard(&[&SWEEP[..], &["-o", &letter]].concat());
     assert_eq!(refused.code, 4);
@@ -143,11 +141,7 @@ fn a_file_of_another_sweep_is_refused_and_left_alone() {
     let broken = whole.replacen("\n", "\n1,2,3\n", 1);
     let path = file("sweep_broken.csv", &broken);
     let refused = switchyard(&[&SWEEP[..], &["-o", &path]].concat());
-    assert!(
-        refused.err.contains("sweep_broken.csv, line 2: expected 45 columns, found 3; delete this line"),
-        "{}",
-        refused.err
-    );
+    insta::assert_snapshot!(error_in(&refused.err), @"error: sweep_broken.csv, line 2: expected 45 columns, found 3; delete this line, or choose a different file");
 }
 
 /// The trace keeps its name and job count, but its contents change.
@@ -161,10 +155,9 @@ fn a_trace_that_has_changed_is_another_sweep() {
         |trace: &str| switchyard(&["sweep", trace, "--policy", "easy", "-o", table.to_str().unwrap()]);
     assert_eq!(sweep(&trace(50)).code, 0);
     let again = sweep(&trace(50));
-    assert!(again.err.ends_with("1 run (1 already complete).\n"), "{}", again.err);
+    insta::assert_snapshot!(again.err.lines().last().unwrap().replace(table.to_str().unwrap(), "TABLE"), @"TABLE: 1 run (1 already complete).");
     let changed = sweep(&trace(51));
-    assert_eq!(changed.code, 4);
-    assert!(changed.err.contains("does not belong to this sweep"), "{}", changed.err);
+    insta::assert_snapshot!(changed.error(4), @"error: sweep_trace.csv does not belong to this sweep: its rows come from a sweep with different files, options, values or seeds, or from a different version; choose a different file, or delete it");
 }
 
 #[test]
@@ -241,26 +234,17 @@ fn mistakes_are_reported_before_anything_runs() {
     let said = |more: &[&str]| {
         let said = switchyard(&[&["sweep", "--generate", "seed-lab:60:0"], more].concat());
         assert_eq!((said.code, &*said.out), (2, ""), "{}", said.err);
-        said.err
+        error_in(&said.err)
     };
-    assert!(
-        said(&[])
-            .contains("no policy specified; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE")
-    );
+    insta::assert_snapshot!(said(&[]), @"error: no policy specified; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE");
     let twice = ["--policy", "slurm", "--vary", "bf_window=1,2", "--vary", "BF_WINDOW=3"];
-    assert!(said(&twice).contains("BF_WINDOW is varied twice; list all its values in one --vary"));
+    insta::assert_snapshot!(said(&twice), @"error: BF_WINDOW is varied twice; list all its values in one --vary");
     let both = ["--policy", "slurm", "--vary", "bf_window=1,2", "--param", "bf_window=3"];
-    assert!(said(&both).contains("bf_window is set by both --vary and --param; remove one of them"));
-    assert!(
-        said(&["--policy", "easy", "--vary", "policy=fcfs"])
-            .contains("policy is set by both --vary and --policy")
-    );
-    assert!(said(&["--policy", "easy", "--vary", "bf_window=60"]).contains("which policy easy does not use"));
-    assert!(said(&["--policy", "slurm", "--vary", "bf_windw=60"]).contains("unknown parameter \"bf_windw\""));
-    assert!(said(&["--policy", "slurm", "--vary", "load=0"]).contains("the load must be a factor"));
-    assert!(said(&["--policy", "slurm", "--vary", "seed=0..9"]).contains("their own option, --seeds"));
-    assert!(
-        said(&["--policy", "slurm", "--shard", "0/2"])
-            .contains("shards are numbered from 1: expected 1/2 to 2/2")
-    );
+    insta::assert_snapshot!(said(&both), @"error: bf_window is set by both --vary and --param; remove one of them");
+    insta::assert_snapshot!(said(&["--policy", "easy", "--vary", "policy=fcfs"]), @"error: policy is set by both --vary and --policy; remove one of them");
+    insta::assert_snapshot!(said(&["--policy", "easy", "--vary", "bf_window=60"]), @"error: bf_window is a parameter of Slurm's schedulers, which policy easy does not use; choose the slurm discipline");
+    insta::assert_snapshot!(said(&["--policy", "slurm", "--vary", "bf_windw=60"]), @r#"error: invalid value 'bf_windw=60' for '--vary <KEY=VALUES>': unknown parameter "bf_windw"; use a name from slurm.conf(5), or one of hardware, profiles, speedup, nodes, cpus, gpus, procs, fleet, site, policy, order, discipline, placement, backfill, preempt, param, weight-age, weight-fairshare, weight-size, mix, load, run-nodes, run-days, limits, shake, failure-rate, fault-trace, checkpoint, checkpoint-write, restart, repair, lemons, spares, failure-seed, stop-after, seed, queues, team, quota, borrow, reclaim, nic-failover, script, price, grace, service"#);
+    insta::assert_snapshot!(said(&["--policy", "slurm", "--vary", "load=0"]), @r#"error: invalid value "0" for --vary load: the load must be a factor (1.2 for 20% more) or a percentage of the CPUs (90%) or GPUs (90%gpu), above 0 and at most 1000 or 100000%; found "0""#);
+    insta::assert_snapshot!(said(&["--policy", "slurm", "--vary", "seed=0..9"]), @"error: invalid value 'seed=0..9' for '--vary <KEY=VALUES>': seed can't be used in --vary: seeds have their own option, --seeds");
+    insta::assert_snapshot!(said(&["--policy", "slurm", "--shard", "0/2"]), @r#"error: invalid value '0/2' for '--shard <I/N>': shards are numbered from 1: expected 1/2 to 2/2, found "0/2""#);
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use zip::write::SimpleFileOptions;
 
-use crate::common::{Said, file, scratch, switchyard};
+use crate::common::{Said, error_in, file, scratch, switchyard};
 
 const JOBS: &str = "\
 job_id,submit,runtime,limit,nodes,tasks,cpus,gpus,memory_mib,user,account,partition,qos,qos_factor,status,wait
@@ -125,10 +125,8 @@ fn skipping_is_only_suggested_if_it_leaves_jobs() {
         convert_bytes("tables_advice.csv", format!("submit,runtime,cpus\n{rows}").as_bytes()).err
     };
     assert!(convert("soon,60,1\n5,60,1\n").contains("--skip-damaged"));
-    for rows in ["soon,60,1\nlater,60,1\n", "0,60,1,x\n5,60,1,y\n"] {
-        let said = convert(rows);
-        assert!(said.contains("most rows are malformed") && !said.contains("--skip-damaged"), "{said}");
-    }
+    insta::assert_snapshot!(error_in(&convert("soon,60,1\nlater,60,1\n")), @r#"error: tables_advice.csv, line 2, field 1 (submit): expected seconds, or a time like 2017-10-09 07:01:55, found "soon"; most rows are malformed, so convert the whole column"#);
+    insta::assert_snapshot!(error_in(&convert("0,60,1,x\n5,60,1,y\n")), @"error: tables_advice.csv, line 2: expected 3 fields, found 4; most rows are malformed, so check that the header names every column, and that values with spaces or separators are quoted");
 }
 
 #[test]
@@ -151,10 +149,10 @@ fn files_that_expand_too_far_are_refused() {
     let mebibyte = zstd::encode_all("0,10,16\n".repeat(1 << 17).as_bytes(), 1).unwrap();
     let start = zstd::encode_all(&b"submit,runtime,cpus\n"[..], 1).unwrap();
     let said = convert_bytes("tables_bomb.zst", &[start, mebibyte.repeat(4096)].concat());
-    assert!(said.code == 3 && said.err.contains("more than 200 times its size"), "{}", said.err);
+    insta::assert_snapshot!(said.error(3), @"error: tables_bomb.zst expands to more than 200 times its size (at least 64 MiB), which is unusual for a trace; if that is expected, decompress it first");
     let far_cell = workbook("<row r='1048576'><c r='XFD1048576'><v>1</v></c></row>");
     let said = convert_bytes("tables_bomb.xlsx", &far_cell);
-    assert!(said.code == 3 && said.err.contains("more than 64 MiB"), "{}", said.err);
+    insta::assert_snapshot!(said.error(3), @"error: tables_bomb.xlsx: it expands to more than 64 MiB, the limit for a file of its size; save the jobs as CSV");
 }
 
 #[test]
@@ -175,5 +173,8 @@ fn a_queue_without_cpu_quota_runs_a_trace_without_cpus() {
     };
     let result: serde_json::Value = serde_json::from_str(&replay("note").out).unwrap();
     assert_eq!((&result["never_started"], &result["makespan_s"]), (&0.into(), &3600.0.into()));
-    assert!(replay("cpus").err.contains("2 jobs never started"), "these jobs really request a CPU");
+
+    // These jobs really request a CPU.
+    let result: serde_json::Value = serde_json::from_str(&replay("cpus").out).unwrap();
+    assert_eq!(result["never_started"], 2);
 }

@@ -1,6 +1,6 @@
 //! The numbers that are easy to misread: GPU-hours, time limits, offered load, resized clusters and the policy in force.
 
-use crate::common::{figures, file, switchyard};
+use crate::common::{figures, file, lines_with, switchyard};
 use serde_json::{Value, json};
 
 /// Sixteen nodes with eight GPUs each, in one partition with a `MaxTime` of one day.
@@ -23,14 +23,11 @@ fn a_replay_reports_the_work_that_time_limits_cut_off() {
     let args = ["replay", &file("usage-long.csv", LONG), "--slurm-conf", CONF];
     let said = switchyard(&args);
     // Two of the three days are lost: 192 of the 288.7 GPU-hours in the trace.
-    for row in [
-        "timed out 1 (192.0 GPU-hours cut off, 66.5% of the workload)",
-        "GPU-hours 3072.0 available",
-        "timed out 96.0 (3.1%)",
-    ] {
+    for row in ["GPU-hours 3072.0 available", "timed out 96.0 (3.1%)"] {
         assert!(has_row(&said.out, row), "{row}\n{}", said.out);
     }
-    assert!(said.err.contains("time limits cut off 1 job and 66.5% of the GPU-hours"), "{}", said.err);
+    insta::assert_snapshot!(lines_with(&said.out, "192.0"), @"timed out             1 (192.0 GPU-hours cut off, 66.5% of the workload)");
+    insta::assert_snapshot!(lines_with(&said.err, "66.5%"), @"usage-long.csv: time limits cut off 1 job and 66.5% of the GPU-hours. The results exclude that work; use --overrun=extend to let every job finish.");
     assert!(!said.err.contains("stands in"), "{}", said.err);
     let usage = figures(&args)["usage"].take();
     assert_adds_up(&usage);
@@ -47,7 +44,9 @@ fn experiments_warn_about_time_limits_too() {
         [["compare", "--policies", "fcfs,easy"], ["sweep", "--vary", "policy=fcfs,easy"]]
     {
         let said = switchyard(&[command, &long, "--slurm-conf", CONF, option, value]);
-        assert_eq!(said.err.matches("time limits cut off 1 job and 66.5%").count(), 1, "{}", said.err);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(lines_with(&said.err, "66.5%"), @"usage-long-experiment.csv: time limits cut off 1 job and 66.5% of the GPU-hours. The results exclude that work; use --overrun=extend to let every job finish.");
+        }
     }
 }
 
@@ -114,7 +113,7 @@ fn replacing_the_nodes_of_several_partitions_is_a_usage_error() {
     let text = "NodeName=gpu[1-8] CPUs=8\nPartitionName=batch Nodes=gpu[1-6] Default=YES\nPartitionName=debug Nodes=gpu[7-8]\n";
     let conf = file("usage-two-partitions.conf", text);
     let said = switchyard(&["sweep", JOBS, "--slurm-conf", &conf, "--vary", "nodes=8,16", "--cpus", "8"]);
-    assert!(said.code == 2 && said.err.contains("leaves all its partitions empty"), "{}", said.err);
+    insta::assert_snapshot!(said.error(2), @"error: --nodes and --procs replace the nodes in usage-two-partitions.conf, which leaves all its partitions empty; change the NodeName and PartitionName lines in a copy of the file instead, or set Nodes=ALL");
 }
 
 #[test]

@@ -7,7 +7,7 @@ use switchyard::Simulation;
 use switchyard_engine::what_if::Answer;
 use switchyard_report::report::{Source, what_if_page};
 
-use crate::common::{Said, scratch, switchyard};
+use crate::common::{Said, error_in, lines_with, scratch, switchyard};
 
 /// Six one-hour jobs arrive together, and each fills a node. On two nodes, they wait 0, 0, 1, 1, 2 and 2 hours.
 fn files() -> [(&'static str, String); 4] {
@@ -60,15 +60,15 @@ fn changes_and_files_give_the_waits_worked_out_by_hand() {
 
 #[test]
 fn changes_that_do_not_go_together_are_refused() {
-    for (changes, reason) in [
-        (["nodes=+2", "nodes=3"], "change the same thing"),
-        (["nodes=+2", "queues=@one.json"], "only Kueue"),
-        (["nodes=+2", "checkpoint=best"], "is a search"),
-        (["nodes=+2", "site=@missing.json"], "missing.json"),
-    ] {
+    let refused = |changes: [&str; 2]| {
         let said = ask("refused", &changes);
-        assert!(said.code != 0 && said.err.contains(reason), "{}", said.err);
-    }
+        assert_ne!(said.code, 0);
+        error_in(&said.err)
+    };
+    insta::assert_snapshot!(refused(["nodes=+2", "nodes=3"]), @"error: nodes=+2 and nodes=3 change the same thing; remove one of them");
+    insta::assert_snapshot!(refused(["nodes=+2", "queues=@one.json"]), @"error: only Kueue, Volcano and KAI have queues; choose one of them as the policy");
+    insta::assert_snapshot!(refused(["nodes=+2", "checkpoint=best"]), @"error: checkpoint=best is a search, so it can't be combined with other changes");
+    assert!(refused(["nodes=+2", "site=@missing.json"]).contains("missing.json"));
 }
 
 #[test]
@@ -113,5 +113,7 @@ fn the_report_shows_the_recorded_waits() {
         "--html",
         report.to_str().unwrap(),
     ]);
-    assert!(fs::read_to_string(report).unwrap().contains("Recorded and replayed waits"));
+    let page = fs::read_to_string(report).unwrap();
+    let headings: Vec<&str> = page.split("<h2>").skip(1).filter_map(|rest| rest.split('<').next()).collect();
+    insta::assert_snapshot!(lines_with(&headings.join("\n"), "waits"), @"Recorded and replayed waits");
 }

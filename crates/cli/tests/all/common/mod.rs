@@ -2,7 +2,7 @@
 #![allow(dead_code, clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{MAIN_SEPARATOR, PathBuf};
 use std::process::{Command, Stdio};
 
 /// The command's exit code and output.
@@ -10,6 +10,45 @@ pub(crate) struct Said {
     pub(crate) out: String,
     pub(crate) err: String,
     pub(crate) code: i32,
+}
+
+impl Said {
+    /// The error message, after checking the exit code.
+    #[track_caller]
+    pub(crate) fn error(&self, code: i32) -> String {
+        assert_eq!(self.code, code, "{}", self.err);
+        error_in(&self.err)
+    }
+}
+
+/// The error message in a standard error stream, for a snapshot. It leaves out earlier notes and the usage text.
+#[track_caller]
+pub(crate) fn error_in(stderr: &str) -> String {
+    let lines = stderr.lines().skip_while(|line| !line.starts_with("error: "));
+    excerpt(lines.take_while(|line| !line.is_empty()), stderr)
+}
+
+/// The lines that contain `key`, for a snapshot. A good key is a name or a number, which survives rewording.
+#[track_caller]
+pub(crate) fn lines_with(text: &str, key: &str) -> String {
+    excerpt(text.lines().filter(|line| line.contains(key)), text)
+}
+
+/// The sentences that contain `key`, however they are wrapped, for a snapshot.
+#[track_caller]
+pub(crate) fn sentences_with(text: &str, key: &str) -> String {
+    let unwrapped = |paragraph: &str| paragraph.split_whitespace().collect::<Vec<_>>().join(" ");
+    let paragraphs: Vec<String> = text.replace("\n- ", "\n\n").split("\n\n").map(unwrapped).collect();
+    let sentences = paragraphs.iter().flat_map(|paragraph| paragraph.split_inclusive(". "));
+    excerpt(sentences.filter(|sentence| sentence.contains(key)), text)
+}
+
+/// Joins parts of `text`, without the temporary folder. There must be at least one, so that no snapshot is empty.
+#[track_caller]
+fn excerpt<'a>(parts: impl Iterator<Item = &'a str>, text: &str) -> String {
+    let parts: Vec<&str> = parts.map(str::trim_end).collect();
+    assert!(!parts.is_empty(), "nothing matches in:\n{text}");
+    parts.join("\n").replace(&format!("{}{MAIN_SEPARATOR}", env!("CARGO_TARGET_TMPDIR")), "")
 }
 
 /// Runs `switchyard` with these arguments, and `input` as its standard input.

@@ -16,6 +16,7 @@ use switchyard_test_data::trace_path;
 
 use super::shell;
 use super::sites::picked;
+use crate::common::sentences_with;
 
 fn pair(sides: [&str; 2]) -> Question {
     Question::Pair(sides.map(str::to_owned))
@@ -144,5 +145,5 @@ fn exact_limits_shorten_the_waits_of_kth() {
         Path::new("."),
         &format!("switchyard compare {trace} --procs 100 --overrun extend --policies {policies}"),
     );
-    assert!(printed.contains("Waits are shortest under multifactor-v01-easy+limits=exact:"), "{printed}");
+    insta::assert_snapshot!(sentences_with(&printed, "limits=exact:"), @"Waits are shortest under multifactor-v01-easy+limits=exact: 1.7 h on average, compared with 1.9 h under multifactor-v01-easy+limits=as-given.");
 }

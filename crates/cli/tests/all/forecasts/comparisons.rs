@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::common::{figures, switchyard};
+use crate::common::{figures, lines_with, switchyard};
 use crate::forecasts::dumps::{claiming, devices, dump, ended, gpus, node, saved, with};
 
 const POLICIES: [&str; 4] = ["kube-scheduler", "first-fit-fifo", "first-fit-preempt", "easy"];
@@ -31,11 +31,10 @@ fn resource_claims_are_counted_or_named_next_to_the_results() {
     let path = dump(&items);
     let compare = ["compare", &path, "--policies", "kube-scheduler,easy"];
     let text = switchyard(&compare).out.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(text.contains("not modeled: resource claims"), "{text}");
     let json = figures(&compare);
-    for words in [&json["caution"], &json["not_modeled"][0]] {
-        assert!(words.as_str().unwrap().contains("not modeled: resource claims"), "{json}");
-    }
+    let omitted = json["not_modeled"][0].as_str().unwrap();
+    insta::assert_snapshot!(omitted.split_once(": ").unwrap().1, @"not modeled: resource claims (pods affected: 2). Add the output of `kubectl get resourceslices,deviceclasses,resourceclaims,resourceclaimtemplates -A -o json`.");
+    assert!(text.contains(omitted) && json["caution"].as_str().unwrap().contains(omitted), "{text}\n{json}");
 }
 
 #[test]
@@ -91,5 +90,8 @@ fn inspect_describes_a_dump() {
         [&json!("kubernetes"), &json!(1), &json!(1), &json!(1)]
     );
     assert_eq!([&found["allocatable"]["nvidia.com/gpu"], &found["waiting"]["nvidia.com/gpu"]], [8, 2]);
-    assert!(switchyard(&["inspect", &path]).out.contains("0 running, 1 pending, 1 ended"));
+    insta::assert_snapshot!(lines_with(&switchyard(&["inspect", &path]).out, "pending"), @"
+    pods               0 running, 1 pending, 1 ended
+    resource        allocatable    running    pending
+    ");
 }

@@ -1,5 +1,6 @@
 //! Made-up rows in the published layouts of public GPU traces.
 
+use crate::common::sentences_with;
 use switchyard_model::Oracle;
 use switchyard_workload::{ReadOptions, read};
 
@@ -55,6 +56,7 @@ fn alibaba_amounts_are_rounded_up_with_a_note() {
     let tasks = "j1,worker,2.0,Terminated,100.0,160.0,600.0,29.3,50.0,T4\nj1,ps,1.0,Terminated,101.0,170.0,400.0,2.0,,\nj2,w,1.0,Running,200.0,,100.0,1.0,100.0,T4\n";
     let spot = "job_name,organization,gpu_model,cpu_request,gpu_request,worker_num,submit_time,duration,job_type\n\
         7,13,A10,15,1,16,0,500,Spot\n8,13,A10,4,0.5,1,10,60,HP\n";
+    let mut notes = Vec::new();
     for (text, expected) in [
         (simulator, ["1/4 60 -", "2/8 90 -"]),
         (tasks, ["2/12 60 -", "0/4 69 -"]),
@@ -63,9 +65,15 @@ fn alibaba_amounts_are_rounded_up_with_a_note() {
         for text in [text.to_owned(), format!("\u{feff}{}", text.replace('\n', "\r\n"))] {
             let (jobs, report) = jobs(&text);
             assert_eq!(jobs, expected);
-            assert!(report.contains("rounded up to whole ones"), "{report}");
+            notes.push(sentences_with(&report, "fractional"));
         }
     }
+    notes.dedup();
+    insta::assert_snapshot!(notes.join("\n"), @r#"
+    2 rows: fractional GPUs and CPUs are rounded up to whole ones (first: line 2, "0.25").
+    1 row: fractional GPUs and CPUs are rounded up to whole ones (line 1, "50.0").
+    1 row: fractional GPUs and CPUs are rounded up to whole ones (line 3, "0.5").
+    "#);
     let (workload, _) = read("f", spot.as_bytes(), &ReadOptions::default()).unwrap();
     let terms = &workload.jobs[0].spec.terms;
     assert_eq!((&*terms.gpu_models[0], terms.qos.as_deref()), ("A10", Some("Spot")));
@@ -82,7 +90,7 @@ fn a_runtime_that_contradicts_the_times_is_corrected_or_refused() {
     let [seren, kalos] = [3_600, 3_610].map(|duration| jobs(&acme(duration)));
     assert_eq!([&seren.0[0], &kalos.0[0]], ["32/480 3600 10"; 2]);
     assert!(!seren.1.contains("runtime column"), "{}", seren.1);
-    assert!(kalos.1.contains("includes the wait"), "{}", kalos.1);
+    insta::assert_snapshot!(sentences_with(&kalos.1, "runtime column"), @r#"1 row: the runtime column includes the wait; the time from start to end is used instead (line 2, "3610")."#);
     let neither = read("f", acme(1_000).as_bytes(), &ReadOptions::default());
     assert!(neither.is_err_and(|error| error.to_string().contains("contradicts")));
 }

@@ -26,8 +26,9 @@ fn start(items: &[Value]) -> String {
     start_in(&[&dump(items)])
 }
 
+/// The headline, after checking that the whole answer has none of Slurm's terms.
 #[track_caller]
-fn assert_admits(items: &[Value], words: &[&str]) {
+fn headline(items: &[Value]) -> String {
     let said = switchyard(&["now", &dump(items), "--job", "next", "--draws", "1"]);
     assert!(
         said.code == 0
@@ -36,8 +37,7 @@ fn assert_admits(items: &[Value], words: &[&str]) {
         said.out,
         said.err
     );
-    let headline = answer(&[&dump(items)])["sentence"].to_string();
-    assert!(words.iter().all(|word| headline.contains(word)), "{headline}");
+    answer(&[&dump(items)])["sentence"].as_str().unwrap().to_owned()
 }
 
 fn spec(pod: Value, more: Value) -> Value {
@@ -159,14 +159,14 @@ fn a_terminating_pod_holds_its_resources() {
         [node("n1", gpus(1)), leaving, pending("next", gpus(1))]
     };
     assert_eq!(start(&items("2026-03-10T12:20:00Z")), "12:20");
-    assert_admits(&items("2026-03-10T11:00:00Z"), &["ml/a is stuck terminating"]);
+    insta::assert_snapshot!(headline(&items("2026-03-10T11:00:00Z")), @"Your job ml/next will not start unless something changes, but this is uncertain. 0/1 nodes are available: 1 Insufficient nvidia.com/gpu. The pod ml/a is stuck terminating, and holds its resources until it is gone.");
 }
 
 #[test]
 fn a_deadline_can_come_from_the_job_and_is_admitted_to_be_a_guess_otherwise() {
     let more = json!({"metadata": {"ownerReferences": [{"kind": "Job", "name": "j"}]}, "spec": {"activeDeadlineSeconds": null}});
     let items = [node("n1", gpus(1)), with(running("a", "n1", 13, gpus(1)), more), pending("next", gpus(1))];
-    assert_admits(&items, &["no deadline, such as ml/a"]);
+    insta::assert_snapshot!(headline(&items), @"Your job ml/next should start around 18:58 if no other job is submitted, but this is uncertain. The pod is waiting for pods that have no deadline, such as ml/a, so its start time is a guess and could be later.");
     let job = json!({
         "kind": "Job", "metadata": {"name": "j", "namespace": "ml"},
         "spec": {"activeDeadlineSeconds": 6 * 3600}, "status": {"startTime": "2026-03-10T09:00:00Z"},
@@ -181,7 +181,7 @@ fn resource_claims_are_counted_if_the_dump_describes_them() {
         claiming(running("a", "n1", 17, json!({}))),
         claiming(pending("next", json!({}))),
     ];
-    assert_admits(&items, &["resource claims", "kubectl get resourceslices"]);
+    insta::assert_snapshot!(headline(&items), @"Your job ml/next should start immediately, but this is uncertain. The pod uses resource claims that the dump doesn't describe. Add the output of `kubectl get resourceslices,deviceclasses,resourceclaims,resourceclaimtemplates -A -o json`.");
     assert_eq!(start(&[&items[..], &devices("n1", 1)].concat()), "17:00");
     assert_eq!(start(&[&items[..], &devices("n1", 2)].concat()), "12:00");
 }
@@ -193,7 +193,7 @@ fn a_local_volume_ties_a_pod_to_its_node() {
         json!({"volumes": [{"persistentVolumeClaim": {"claimName": "data"}}]}),
     );
     let items = [node("n1", gpus(1)), node("n2", gpus(1)), running("a", "n1", 15, gpus(1)), next];
-    assert_admits(&items, &["persistent volumes", "kubectl get pvc,pv"]);
+    insta::assert_snapshot!(headline(&items), @"Your job ml/next should start immediately, but this is uncertain. The pod uses persistent volumes that the dump doesn't describe. Add the output of `kubectl get pvc,pv -A -o json`.");
     let term =
         json!({"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]});
     let volume = [
@@ -207,18 +207,14 @@ fn a_local_volume_ties_a_pod_to_its_node() {
 fn the_headline_says_where_the_scheduler_and_the_model_disagree() {
     let (n1, next) = (|| node("n1", gpus(1)), || pending("next", gpus(1)));
     let full = "0/1 nodes are available: 1 Insufficient nvidia.com/gpu.";
-    let words = ["no reliable start", "Insufficient nvidia.com/gpu", "kubectl get pods --all-namespaces"];
-    assert_admits(&[n1(), unschedulable(next(), full)], &words);
+    insta::assert_snapshot!(headline(&[n1(), unschedulable(next(), full)]), @r#"Your job ml/next has no reliable start time. The scheduler reports "Insufficient nvidia.com/gpu". The simulation doesn't reproduce this problem, so it can't predict when the job will start. The dump only has the pods of one namespace. Add the output of `kubectl get pods --all-namespaces -o json`."#);
     let event = json!({"kind": "Event", "reason": "FailedScheduling", "message": full, "involvedObject": {"name": "next", "namespace": "ml"}});
-    assert_admits(&[n1(), next(), event], &words);
-    assert_admits(&[n1(), unschedulable(next(), "")], &["no reliable start", "kubectl get events"]);
+    insta::assert_snapshot!(headline(&[n1(), next(), event]), @r#"Your job ml/next has no reliable start time. The scheduler reports "Insufficient nvidia.com/gpu". The simulation doesn't reproduce this problem, so it can't predict when the job will start. The dump only has the pods of one namespace. Add the output of `kubectl get pods --all-namespaces -o json`."#);
+    insta::assert_snapshot!(headline(&[n1(), unschedulable(next(), "")]), @"Your job ml/next has no reliable start time. Kubernetes reports Unschedulable, but the pod fits on a node in this dump. Add the output of `kubectl get events -A -o json`.");
     let unbound = "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/1 nodes are available.";
-    assert_admits(
-        &[n1(), running("a", "n1", 15, gpus(1)), unschedulable(next(), unbound)],
-        &["unbound", "pvc,pv", "is not expected to start before"],
-    );
-    assert_admits(&[running("a", "n1", 15, gpus(1)), next()], &["no nodes", "kubectl get nodes"]);
-    assert_admits(&[n1(), running("a", "n1", 15, gpus(2)), next()], &["node n1 request more"]);
+    insta::assert_snapshot!(headline(&[n1(), running("a", "n1", 15, gpus(1)), unschedulable(next(), unbound)]), @r#"Your job ml/next has no reliable start time. The scheduler reports "pod has unbound immediate PersistentVolumeClaims". The simulation doesn't reproduce this problem, so it can't predict when the job will start. Add the output of `kubectl get pvc,pv,storageclasses -A -o json`. It is not expected to start before 12:57."#);
+    insta::assert_snapshot!(headline(&[running("a", "n1", 15, gpus(1)), next()]), @"Your job ml/next has no reliable start time. The dump has no nodes, so the forecast can't tell where the pod would fit. Add the output of `kubectl get nodes -o json`.");
+    insta::assert_snapshot!(headline(&[n1(), running("a", "n1", 15, gpus(2)), next()]), @"Your job ml/next should start around 12:57 if no other job is submitted, but this is uncertain. The pods on node n1 request more than the node's allocatable resources.");
 }
 
 #[test]
@@ -234,7 +230,8 @@ fn the_headline_names_what_is_not_modeled() {
             "nvidia.com/gpumem",
         ),
     ] {
-        assert_admits(&[node("n1", gpus(1)), with(pending("next", gpus(1)), more)], &[words]);
+        let headline = headline(&[node("n1", gpus(1)), with(pending("next", gpus(1)), more)]);
+        assert!(headline.contains(words), "{headline}");
     }
 }
 
@@ -256,7 +253,7 @@ fn yaml_gives_the_same_answer_as_json_however_it_is_laid_out() {
         assert_eq!(start_in(&[&saved(&text)]), "15:00");
     }
     let said = switchyard(&["now", &saved(&list.replace("\"32\"", "\"many\""))]);
-    assert!(said.code == 3 && said.err.contains("line 3: expected a quantity"), "{}", said.err);
+    insta::assert_snapshot!(said.error(3).split_once(", ").unwrap().1, @r#"line 3: expected a quantity like 500m or 16Gi, found "cpu: many""#);
 }
 
 #[test]

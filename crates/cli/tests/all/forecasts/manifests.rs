@@ -11,8 +11,6 @@ use crate::forecasts::dumps::{dump, gpus, node, pending, running, with};
 const KUEUE: &str = "kueue.x-k8s.io/v1beta2";
 const VOLCANO: &str = "scheduling.volcano.sh/v1beta1";
 const KAI: &str = "kai-scheduler";
-pub(crate) const AT_ONCE: &str = "should start immediately";
-pub(crate) const NEVER: &str = "will not start unless something changes";
 
 pub(crate) fn object(api_version: &str, kind: &str, name: &str, spec: Value) -> Value {
     json!({"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, "spec": spec})
@@ -176,34 +174,46 @@ pub(crate) fn headline(name: &str, cluster: &[Value], jobs: &[Value]) -> String 
     answer["sentence"].as_str().unwrap().to_owned()
 }
 
-/// The headline of `ml/new` has all of these words, and no caveat unless they mention one.
+/// The headline of `ml/new`.
+pub(crate) fn says(cluster: &[Value], jobs: &[Value]) -> String {
+    headline("new", cluster, jobs)
+}
+
+/// Asserts that the headline ends with an immediate start, so that no caveat follows it.
 #[track_caller]
-pub(crate) fn assert_says(cluster: &[Value], jobs: &[Value], words: &[&str]) {
-    let headline = headline("new", cluster, jobs);
-    assert!(words.iter().all(|word| headline.contains(word)), "{headline}\n{}", jobs[0]);
-    assert_eq!(headline.contains("doesn't model"), words.concat().contains("doesn't model"), "{headline}");
+pub(crate) fn assert_starts(headline: &str) {
+    let last = headline.rsplit(". ").next().unwrap();
+    // The subject is either "It" or ends with the job's name.
+    let from_subject = last.find("ml/").map_or(last, |name| &last[name..]);
+    insta::allow_duplicates! {
+        insta::assert_snapshot!(from_subject.split_once(' ').unwrap().1, @"should start immediately.");
+    }
 }
 
 #[test]
 fn kueue_counts_all_pods_of_every_kind_of_job() {
     for manifest in gangs(3, &template(8)).into_iter().chain([job(3, &template(8))]) {
         let manifest = [in_kueue(manifest)];
-        assert_says(&kueue(16, "main"), &manifest, &["To admit 24 GPUs", NEVER]);
-        assert_says(&kueue(24, "main"), &manifest, &[AT_ONCE]);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(says(&kueue(16, "main"), &manifest), @"Job ml/new is waiting for quota. It can never be admitted. The most that team can ever get is 16 GPUs. To admit 24 GPUs, raise the nominalQuota of flavor gpu in the ClusterQueue. It will not start unless something changes, even after the other jobs have ended.");
+        }
+        assert_starts(&says(&kueue(24, "main"), &manifest));
     }
 }
 
 #[test]
 fn a_job_for_another_controller_gets_a_warning() {
     let managed = |by| [in_kueue(with(job(1, &template(8)), json!({"spec": {"managedBy": by}})))];
-    assert_says(&kueue(8, "main"), &managed("kueue.x-k8s.io/multikueue"), &["doesn't model", "managedBy"]);
-    assert_says(&kueue(8, "main"), &managed("kubernetes.io/job-controller"), &[AT_ONCE]);
+    insta::assert_snapshot!(says(&kueue(8, "main"), &managed("kueue.x-k8s.io/multikueue")), @"Job ml/new is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately. The job uses the field managedBy, which the forecast doesn't model.");
+    assert_starts(&says(&kueue(8, "main"), &managed("kubernetes.io/job-controller")));
 }
 
 #[test]
 fn kai_starts_every_kind_of_distributed_job_as_a_gang() {
     for manifest in gangs(5, &scheduled_by(KAI)) {
-        assert_says(&kai(), &[in_kai(manifest)], &["room for 4 of the 5 pods", NEVER]);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(says(&kai(), &[in_kai(manifest)]), @"Job ml/new is waiting for room on the nodes. It doesn't fit as a gang. There is room for 4 of the 5 pods that must start together. It will not start unless something changes, even after the other jobs have ended.");
+        }
     }
 }
 
@@ -217,9 +227,9 @@ fn a_train_job_takes_its_pods_from_its_runtime() {
         in_kueue(new("trainer.kubeflow.org/v1alpha1", "TrainJob", spec))
     };
     let own = train(json!({"numNodes": 5, "resourcesPerNode": {"limits": gpus(4)}}));
-    assert_says(&kueue(16, "main"), &[train(json!({})), runtime.clone()], &["To admit 24 GPUs"]);
-    assert_says(&kueue(16, "main"), &[own.clone(), runtime], &["To admit 20 GPUs"]);
-    assert_says(&kueue(16, "main"), &[own], &["To admit 20 GPUs", "ClusterTrainingRuntime named torch"]);
+    insta::assert_snapshot!(says(&kueue(16, "main"), &[train(json!({})), runtime.clone()]), @"Job ml/new is waiting for quota. It can never be admitted. The most that team can ever get is 16 GPUs. To admit 24 GPUs, raise the nominalQuota of flavor gpu in the ClusterQueue. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&kueue(16, "main"), &[own.clone(), runtime]), @"Job ml/new is waiting for quota. It can never be admitted. The most that team can ever get is 16 GPUs. To admit 20 GPUs, raise the nominalQuota of flavor gpu in the ClusterQueue. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&kueue(16, "main"), &[own]), @"Job ml/new is waiting for quota. It can never be admitted. The most that team can ever get is 16 GPUs. To admit 20 GPUs, raise the nominalQuota of flavor gpu in the ClusterQueue. It will not start unless something changes, even after the other jobs have ended. The job uses a ClusterTrainingRuntime named torch that the dump doesn't describe. Add the output of `kubectl get clustertrainingruntimes,trainingruntimes -A -o json`.");
 }
 
 #[test]
@@ -231,20 +241,22 @@ fn jobs_with_a_generate_name_are_separate_and_queue_in_the_order_of_the_files() 
     let answer = figures(&["now", &file(&kueue(8, "main"), &jobs), "--draws", "1", "--no-remedies"]);
     let ids: Vec<&Value> = answer["jobs"].as_array().unwrap().iter().map(|job| &job["id"]).collect();
     assert_eq!(ids, ["ml/train-", "ml/evaluate-", "ml/train-2"]);
-    assert!(answer["sentence"].as_str().unwrap().contains("3 pending jobs: 1 is about to start"), "{answer}");
-    assert!(headline("train", &kueue(8, "main"), &jobs).contains(AT_ONCE));
-    assert!(!headline("evaluate", &kueue(8, "main"), &jobs).contains(AT_ONCE));
+    insta::assert_snapshot!(answer["sentence"].as_str().unwrap(), @"This Kueue cluster has 3 pending jobs: 1 is about to start and 2 are waiting for another reason.");
+    assert_starts(&headline("train", &kueue(8, "main"), &jobs));
+    insta::assert_snapshot!(headline("evaluate", &kueue(8, "main"), &jobs), @"Job ml/evaluate- is pending. It is behind ml/train-. Kueue takes one job from team at a time. It also has to wait for other pending jobs, which would start first.");
 }
 
 #[test]
 fn kueue_gives_jobs_and_pods_the_default_queue_and_priority() {
     for manifest in [job(1, &template(8)), new("v1", "Pod", template(8)["spec"].take())] {
-        assert_says(&kueue(4, "default"), &[manifest], &["To admit 8 GPUs"]);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(says(&kueue(4, "default"), &[manifest]), @"Job ml/new is waiting for quota. It can never be admitted. The most that team can ever get is 4 GPUs. To admit 8 GPUs, raise the nominalQuota of flavor gpu in the ClusterQueue. It will not start unless something changes, even after the other jobs have ended.");
+        }
     }
     let (cluster, manifest) =
         ([kueue(8, "main"), admitted().into()].concat(), in_kueue(job(1, &template(8))));
-    assert_says(&cluster, &[manifest.clone(), class("normal", 1000, false)], &["as soon as ml/old ends"]);
-    assert_says(&cluster, &[manifest, class("normal", 1000, true)], &[AT_ONCE]);
+    insta::assert_snapshot!(says(&cluster, &[manifest.clone(), class("normal", 1000, false)]), @"Job ml/new is waiting for quota. It is 8 GPUs over the available quota. No job that holds this quota in team has a lower priority. It can start as soon as ml/old ends. It should start around 12:57 if no other job is submitted.");
+    assert_starts(&says(&cluster, &[manifest, class("normal", 1000, true)]));
 }
 
 #[test]
@@ -253,8 +265,8 @@ fn a_kueue_slice_with_all_pods_needs_one_domain() {
         let keys = json!({"kueue.x-k8s.io/podset-slice-required-topology": "rack", "kueue.x-k8s.io/podset-slice-size": size});
         [in_kueue(job(4, &annotated(template(8), keys)))]
     };
-    assert_says(&kueue(32, "main"), &sliced("4"), &["2 of its 4 pods fit in one rack", NEVER]);
-    assert_says(&kueue(32, "main"), &sliced("2"), &["topology slices, which the forecast doesn't model"]);
+    insta::assert_snapshot!(says(&kueue(32, "main"), &sliced("4")), @"Job ml/new is waiting for room on the nodes. It wouldn't fit even on empty nodes. At most 2 of its 4 pods fit in one rack. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&kueue(32, "main"), &sliced("2")), @"Job ml/new is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately. The job uses topology slices, which the forecast doesn't model.");
 }
 
 #[test]
@@ -268,58 +280,54 @@ fn kueue_admits_a_group_of_plain_pods_once_it_is_complete() {
         annotated(pod, json!({"kueue.x-k8s.io/pod-group-total-count": "3"}))
     };
     let pods = [pod("driver", 1), pod("a", 8), pod("b", 8)];
-    assert_says(&kueue(16, "main"), &pods, &["To admit 17 GPUs"]);
-    assert_says(&kueue(16, "main"), &pods[..2], &["can't start", "all 3 pods"]);
+    insta::assert_snapshot!(says(&kueue(16, "main"), &pods), @"Job ml/new is waiting for quota. It can never be admitted. The most that team can ever get is 16 GPUs. To admit 17 GPUs, raise the nominalQuota of flavor gpu in the ClusterQueue. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&kueue(16, "main"), &pods[..2]), @"Job ml/new can't start. Kueue waits for all 3 pods in its kueue.x-k8s.io/pod-group-total-count annotation, and the files have only 2.");
 }
 
 #[test]
 fn the_headline_covers_the_part_of_a_manifest_that_starts_last() {
     let [.., group] = gangs(2, &template(8));
     let two = in_kueue(with(group, json!({"spec": {"replicas": 2}})));
-    assert_says(
-        &kueue(16, "main"),
-        &[two],
-        &["2 parts that start separately. The last, ml/new-1, will not start"],
-    );
-    assert_says(
-        &[],
-        &[job(5, &template(8))],
-        &[AT_ONCE, "5 parts that start separately. The last, ml/new-4,"],
-    );
+    insta::assert_snapshot!(says(&kueue(16, "main"), &[two]), @"Job ml/new-0 is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately. The manifest has 2 parts that start separately. The last, ml/new-1, will not start unless something changes.");
+    // The last part's start is left out, because files without times are read at the current time.
+    let five = says(&[], &[job(5, &template(8))]);
+    insta::assert_snapshot!(five.split_once("ml/new-4").unwrap().0, @"Your job ml/new-0 (the first of 5) should start immediately. The manifest has 5 parts that start separately. The last,");
 }
 
 #[test]
 fn kai_reads_a_jobs_priority_and_preemptibility_from_its_labels() {
-    let (plain, over) = (in_kai(job(2, &scheduled_by(KAI))), ["non-preemptible", NEVER]);
+    let plain = in_kai(job(2, &scheduled_by(KAI)));
     let gang = annotated(plain, json!({"kai.scheduler/batch-min-member": "2"}));
-    assert_says(&kai(), std::slice::from_ref(&gang), &[AT_ONCE]);
+    assert_starts(&says(&kai(), std::slice::from_ref(&gang)));
     for labels in
         [json!({"priorityClassName": "build"}), json!({"kai.scheduler/preemptibility": "non-preemptible"})]
     {
-        assert_says(&kai(), &[labeled(gang.clone(), labels)], &over);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(says(&kai(), &[labeled(gang.clone(), labels)]), @"Job ml/new is waiting for quota. It would exceed team's quota. It is non-preemptible and asks for 16 GPUs. Non-preemptible jobs use 0 GPUs, and the quota is 8 GPUs. It will not start unless something changes, even after the other jobs have ended.");
+        }
     }
     let pod = in_kai(new("v1", "Pod", scheduled_by(KAI)["spec"].take()));
     let small = with(kai()[1].clone(), json!({"spec": {"resources": {"gpu": {"quota": 1}}}}));
-    assert_says(&kai(), &[labeled(pod, json!({"priorityClassName": "build"})), small], &over);
+    insta::assert_snapshot!(says(&kai(), &[labeled(pod, json!({"priorityClassName": "build"})), small]), @"Job ml/new is waiting for quota. It would exceed team's quota. It is non-preemptible and asks for 8 GPUs. Non-preemptible jobs use 0 GPUs, and the quota is 1 GPU. It will not start unless something changes, even after the other jobs have ended.");
 }
 
 #[test]
 fn kai_prefers_the_jobs_queue_to_its_pods() {
     let template = labeled(scheduled_by(KAI), json!({"kai.scheduler/queue": "missing"}));
-    assert_says(&kai(), &[in_kai(job(1, &template))], &[AT_ONCE]);
+    assert_starts(&says(&kai(), &[in_kai(job(1, &template))]));
 }
 
 #[test]
 fn kai_reads_a_jobs_gang_size_and_topology_from_its_annotations() {
     let manifest = |pods, keys| [annotated(in_kai(job(pods, &scheduled_by(KAI))), keys)];
-    assert_says(&kai(), &manifest(5, json!({})), &[AT_ONCE, "only some of its 5 pods. Its minimum is 1"]);
+    insta::assert_snapshot!(says(&kai(), &manifest(5, json!({}))), @"Job ml/new should start immediately, but with only some of its 5 pods. Its minimum is 1, and at least one pod stays pending. It doesn't fit on any node. A pod needs 8 GPUs, but the emptiest suitable node has 0 GPUs free.");
     let gang = |pods: &str| json!({"kai.scheduler/batch-min-member": pods});
-    assert_says(&kai(), &manifest(5, gang("5")), &["room for 4 of the 5 pods", NEVER]);
-    assert_says(&kai(), &manifest(2, gang("3")), &["needs 3 pods, but the job only creates 2"]);
+    insta::assert_snapshot!(says(&kai(), &manifest(5, gang("5"))), @"Job ml/new is waiting for room on the nodes. It doesn't fit as a gang. There is room for 4 of the 5 pods that must start together. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&kai(), &manifest(2, gang("3"))), @"Job ml/new can't start. Its gang needs 3 pods, but the job only creates 2.");
     let level = with(gang("3"), json!({"kai.scheduler/topology-required-placement": "rack"}));
     let rack = with(level.clone(), json!({"kai.scheduler/topology": "racks"}));
-    assert_says(&kai(), &manifest(3, rack), &["No single rack has room for 3 pods", NEVER]);
-    assert_says(&kai(), &manifest(3, level), &[AT_ONCE, "without the annotation kai.scheduler/topology"]);
+    insta::assert_snapshot!(says(&kai(), &manifest(3, rack)), @"Job ml/new is waiting for room on the nodes. It doesn't fit in any topology domain. No single rack has room for 3 pods. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&kai(), &manifest(3, level)), @"Job ml/new should start immediately. The job has a required placement, but KAI ignores that without the annotation kai.scheduler/topology.");
 }
 
 #[test]
@@ -333,10 +341,10 @@ fn a_kai_pod_group_has_the_minimum_of_its_subgroups() {
     };
     let one = json!({"minSubGroup": 1, "subGroups": [{"name": "a", "minMember": 5}]});
     let two = json!({"subGroups": [{"name": "a", "minMember": 2}, {"name": "b", "minMember": 3}]});
-    assert_says(&kai(), &jobs(one), &["room for 4 of the 5 pods"]);
-    assert_says(&kai(), &jobs(two.clone()), &["room for 4 of the 5 pods"]);
+    insta::assert_snapshot!(says(&kai(), &jobs(one)), @"Job ml/new is waiting for room on the nodes. It doesn't fit as a gang. There is room for 4 of the 5 pods that must start together. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&kai(), &jobs(two.clone())), @"Job ml/new is waiting for room on the nodes. It doesn't fit as a gang. There is room for 4 of the 5 pods that must start together. It will not start unless something changes, even after the other jobs have ended.");
     let either = with(two, json!({"minSubGroup": 1}));
-    assert_says(&kai(), &jobs(either), &["a minimum for each subgroup, which the forecast doesn't model"]);
+    insta::assert_snapshot!(says(&kai(), &jobs(either)), @"Job ml/new should start immediately, but with only some of its 5 pods. Its minimum is 2, and at least one pod stays pending. It doesn't fit on any node. A pod needs 8 GPUs, but the emptiest suitable node has 0 GPUs free. The job uses a minimum for each subgroup, which the forecast doesn't model.");
 }
 
 #[test]
@@ -345,22 +353,18 @@ fn volcano_reads_a_jobs_gang_size_queue_and_topology() {
         let job = job(3, &annotated(scheduled_by("volcano"), keys));
         annotated(job, json!({"scheduling.volcano.sh/group-min-member": "3"}))
     };
-    let (small, over) = (json!({"scheduling.volcano.sh/queue-name": "small"}), ["needs 24 GPUs", NEVER]);
-    assert_says(&volcano(), &[gang(json!({}))], &[AT_ONCE]);
-    assert_says(&volcano(), &[gang(small.clone())], &over);
-    assert_says(
-        &volcano(),
-        &[gang(json!({})), annotated(object("v1", "Namespace", "ml", json!({})), small)],
-        &over,
-    );
+    let small = json!({"scheduling.volcano.sh/queue-name": "small"});
+    assert_starts(&says(&volcano(), &[gang(json!({}))]));
+    insta::assert_snapshot!(says(&volcano(), &[gang(small.clone())]), @"Job ml/new is waiting for quota. Queue small would exceed its limit. ml/new isn't enqueued. The job needs 24 GPUs on top of the 0 GPUs already counted, and the queue's limit is 16 GPUs. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&volcano(), &[gang(json!({})), annotated(object("v1", "Namespace", "ml", json!({})), small)]), @"Job ml/new is waiting for quota. Queue small would exceed its limit. ml/new isn't enqueued. The job needs 24 GPUs on top of the 0 GPUs already counted, and the queue's limit is 16 GPUs. It will not start unless something changes, even after the other jobs have ended.");
     let tier =
         json!({"volcano.sh/network-topology-mode": "hard", "volcano.sh/network-topology-highest-tier": "1"});
-    assert_says(&volcano(), &[gang(tier)], &["No HyperNode has room", NEVER]);
+    insta::assert_snapshot!(says(&volcano(), &[gang(tier)]), @"Job ml/new is waiting for room on the nodes. No HyperNode has room for ml/new. It needs a HyperNode in tier 1 or lower with room for all of its pending pods. It will not start unless something changes, even after the other jobs have ended.");
 
     let [_, pytorch, _, ray, ..] = gangs(3, &template(8));
     let policy = json!({"spec": {"runPolicy": {"schedulingPolicy": {"queue": "small"}}}});
-    assert_says(&volcano(), &[with(pytorch, policy)], &over);
-    assert_says(&volcano(), &[labeled(ray, json!({"volcano.sh/queue-name": "small"}))], &over);
+    insta::assert_snapshot!(says(&volcano(), &[with(pytorch, policy)]), @"Job ml/new is waiting for quota. Queue small would exceed its limit. ml/new isn't enqueued. The job needs 24 GPUs on top of the 0 GPUs already counted, and the queue's limit is 16 GPUs. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&volcano(), &[labeled(ray, json!({"volcano.sh/queue-name": "small"}))]), @"Job ml/new is waiting for quota. Queue small would exceed its limit. ml/new isn't enqueued. The job needs 24 GPUs on top of the 0 GPUs already counted, and the queue's limit is 16 GPUs. It will not start unless something changes, even after the other jobs have ended.");
 }
 
 #[test]
@@ -370,8 +374,8 @@ fn a_volcano_partition_with_all_pods_needs_one_hypernode() {
         let policy = json!({"totalPartitions": 4 / size, "partitionSize": size, "networkTopology": topology});
         [volcano_job(4, json!({"partitionPolicy": policy}))]
     };
-    assert_says(&volcano(), &partitioned(4), &["No HyperNode has room", NEVER]);
-    assert_says(&volcano(), &partitioned(2), &["partitionPolicy", "doesn't model"]);
+    insta::assert_snapshot!(says(&volcano(), &partitioned(4)), @"Job ml/new is waiting for room on the nodes. No HyperNode has room for ml/new. It needs a HyperNode in tier 1 or lower with room for all of its pending pods. It will not start unless something changes, even after the other jobs have ended.");
+    insta::assert_snapshot!(says(&volcano(), &partitioned(2)), @"Job ml/new should start immediately. The job uses subgroups (partitionPolicy or subGroupPolicy), which the forecast doesn't model.");
 }
 
 #[test]
@@ -380,67 +384,57 @@ fn volcano_puts_an_overdue_job_first_under_either_key() {
         let metadata = json!({"name": name, "creationTimestamp": format!("2026-03-10T{hour}:00:00Z")});
         with(volcano_job(4, json!({})), json!({"metadata": metadata}))
     };
-    let is_first = |keys| {
+    let old = |keys| {
         let jobs = [created("old", 10), annotated(created("new", 11), keys)];
-        headline("old", &volcano(), &jobs).contains("ml/old is waiting for quota")
+        headline("old", &volcano(), &jobs)
     };
-    assert!(!is_first(json!({})));
-    assert!(is_first(json!({"sla-waiting-time": "10m"})));
-    assert!(is_first(json!({"volcano.sh/sla-waiting-time": "10m"})));
+    assert_starts(&old(json!({})));
+    let overtaken = old(json!({"sla-waiting-time": "10m"}));
+    insta::assert_snapshot!(overtaken, @"Job ml/old is waiting for quota. Queue default would exceed its limit. ml/old isn't enqueued. The job needs 32 GPUs on top of the 32 GPUs already counted, and the queue's limit is 32 GPUs. It also has to wait for other pending jobs, which would start first.");
+    assert_eq!(old(json!({"volcano.sh/sla-waiting-time": "10m"})), overtaken);
 }
 
 #[test]
 fn a_key_in_the_wrong_place_is_pointed_out() {
     let rack = annotated(job(3, &template(8)), json!({"kueue.x-k8s.io/podset-required-topology": "rack"}));
-    let words = [AT_ONCE, "Kueue only reads it as an annotation of the pod template"];
-    assert_says(&kueue(32, "main"), &[in_kueue(rack)], &words);
-    assert_says(
-        &kai(),
-        &[in_kai(job(1, &template(8)))],
-        &["only schedules pods with schedulerName: kai-scheduler"],
-    );
+    insta::assert_snapshot!(says(&kueue(32, "main"), &[in_kueue(rack)]), @"Job ml/new is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately. The job has kueue.x-k8s.io/podset-required-topology as an annotation of the job, but Kueue only reads it as an annotation of the pod template.");
+    insta::assert_snapshot!(says(&kai(), &[in_kai(job(1, &template(8)))]), @"Your job ml/new-0 should start immediately, but this is uncertain. The pod has kai.scheduler/queue, but KAI only schedules pods with schedulerName: kai-scheduler.");
 }
 
 #[test]
 fn a_suspended_job_only_starts_if_kueue_resumes_it() {
     let suspended = |template| with(job(1, &template), json!({"spec": {"suspend": true}}));
-    assert_says(&kueue(8, "main"), &[in_kueue(suspended(template(8)))], &[AT_ONCE]);
-    assert_says(&kai(), &[in_kai(suspended(scheduled_by(KAI)))], &["can't start. It is suspended."]);
-    assert_says(&[], &[suspended(template(8))], &["Its job is suspended"]);
+    assert_starts(&says(&kueue(8, "main"), &[in_kueue(suspended(template(8)))]));
+    insta::assert_snapshot!(says(&kai(), &[in_kai(suspended(scheduled_by(KAI)))]), @"Job ml/new can't start. It is suspended. Set suspend to false in its spec.");
+    insta::assert_snapshot!(says(&[], &[suspended(template(8))]), @"Your job ml/new-0 has no reliable start time. Its job is suspended, so the pod is only created once suspend is set to false.");
 }
 
 #[test]
 fn unknown_settings_are_named_in_the_headline_of_the_jobs_that_they_touch() {
-    let (unmodeled, plain) = ("which the forecast doesn't model", in_kueue(job(1, &template(8))));
+    let plain = in_kueue(job(1, &template(8)));
     let future = json!({"kueue.x-k8s.io/future": "on", "example.com/other": "on"});
     let on_job = labeled(plain.clone(), future.clone());
-    assert_says(
-        &kueue(8, "main"),
-        std::slice::from_ref(&on_job),
-        &["uses the label kueue.x-k8s.io/future, ", unmodeled],
-    );
+    insta::assert_snapshot!(says(&kueue(8, "main"), std::slice::from_ref(&on_job)), @"Job ml/new is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately. The job uses the label kueue.x-k8s.io/future, which the forecast doesn't model.");
     let on_pods = in_kueue(job(1, &annotated(template(8), future.clone())));
-    assert_says(&kueue(8, "main"), &[on_pods], &["the annotation kueue.x-k8s.io/future", unmodeled]);
+    insta::assert_snapshot!(says(&kueue(8, "main"), &[on_pods]), @"Job ml/new is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately. The job uses the annotation kueue.x-k8s.io/future, which the forecast doesn't model.");
     let other = with(on_job, json!({"metadata": {"name": "other"}}));
-    assert_says(&kueue(16, "main"), &[plain.clone(), other], &[AT_ONCE]);
+    assert_starts(&says(&kueue(16, "main"), &[plain.clone(), other]));
     for (place, kind) in [(1, "ResourceFlavor"), (2, "ClusterQueue"), (3, "LocalQueue")] {
         let mut cluster = kueue(8, "main");
         cluster[place]["spec"]["future"] = json!(true);
-        assert_says(
-            &cluster,
-            std::slice::from_ref(&plain),
-            &[&format!("the {kind} field spec.future"), unmodeled],
-        );
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(says(&cluster, std::slice::from_ref(&plain)).replace(&format!("{kind} field"), "KIND field"), @"Job ml/new is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately. The job uses the KIND field spec.future, which the forecast doesn't model.");
+        }
     }
     let task = volcano_job(1, json!({"dependsOn": {"name": ["setup"]}}));
-    assert_says(&volcano(), &[task], &["the Job field spec.tasks.dependsOn", unmodeled]);
+    insta::assert_snapshot!(says(&volcano(), &[task]), @"Job ml/new should start immediately. The job uses the Job field spec.tasks.dependsOn, which the forecast doesn't model.");
     let segments = annotated(in_kai(job(1, &scheduled_by(KAI))), json!({"kai.scheduler/segment-size": "2"}));
-    assert_says(&kai(), &[segments], &["the annotation kai.scheduler/segment-size", unmodeled]);
+    insta::assert_snapshot!(says(&kai(), &[segments]), @"Job ml/new should start immediately. The job uses the annotation kai.scheduler/segment-size, which the forecast doesn't model.");
 
     // A setting of a running job may decide whether it can be preempted.
     let [workload, pod] = admitted();
     let jobs = [plain, class("normal", 1000, true), annotated(workload, future), pod];
-    assert_says(&kueue(8, "main"), &jobs, &["running jobs such as ml/old use the annotation", unmodeled]);
+    insta::assert_snapshot!(says(&kueue(8, "main"), &jobs), @"Job ml/new should preempt other jobs. It doesn't have to wait for any job to end. It should start immediately. It preempts other jobs, and running jobs such as ml/old use the annotation kueue.x-k8s.io/future, which the forecast doesn't model.");
     assert!(headline("old", &kueue(8, "main"), &jobs).contains("kueue.x-k8s.io/future"));
 }
 

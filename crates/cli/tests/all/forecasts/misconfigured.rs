@@ -4,12 +4,12 @@ mod causes;
 
 use serde_json::{Value, json};
 
-use crate::common::{figures, file};
+use crate::common::{figures, file, sentences_with};
 use crate::forecasts::dumps::{dump, gpus, node, pending, running, saved, with};
+use crate::forecasts::manifests::assert_starts;
 
 const KUEUE: &str = "kueue.x-k8s.io/v1beta2";
 const VOLCANO: &str = "scheduling.volcano.sh/v1beta1";
-const AT_ONCE: &str = "should start immediately";
 const NO_QUOTA: &str = "couldn't assign flavors to pod set main: insufficient unused quota";
 const VOLCANO_CONFIGURATION: &str = "actions: enqueue, allocate\ntiers:\n- plugins:\n  - name: gang\n- plugins:\n  \
     - name: overcommit\n  - name: predicates\n  - name: proportion\n";
@@ -121,17 +121,6 @@ fn assert_has(headline: &str, phrases: &[&str]) {
     assert!(phrases.iter().all(|phrase| headline.contains(phrase)), "{headline}");
 }
 
-#[track_caller]
-fn assert_starts(headline: &str) {
-    assert!(headline.ends_with(&format!("{AT_ONCE}.")), "{headline}");
-}
-
-#[track_caller]
-fn assert_stuck(headline: &str, phrases: &[&str]) {
-    assert!(!headline.contains("should start"), "{headline}");
-    assert_has(headline, phrases);
-}
-
 fn kueue_configuration(resources: Value) -> Value {
     with(
         json!({"apiVersion": "config.kueue.x-k8s.io/v1beta2", "kind": "Configuration"}),
@@ -143,9 +132,12 @@ fn kueue_configuration(resources: Value) -> Value {
 fn a_resource_that_the_queue_does_not_cover_blocks_only_its_own_job() {
     for name in ["ephemeral-storage", "rdma/hca"] {
         let requests = with(gpus(8), json!({name: 1}));
-        let never = ["can never be admitted", name, "coveredResources of ClusterQueue team"];
-        assert_stuck(&kueue(&[manifest(requests.clone())]), &never);
-        assert_stuck(&kueue(&[workload("train", requests.clone())]), &never);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(kueue(&[manifest(requests.clone())]).replace(name, "RESOURCE"), @"Job ml/train is waiting for quota. It can never be admitted. It requests RESOURCE, which isn't in the coveredResources of ClusterQueue team. Add it there, or to resources.excludeResourcePrefixes in Kueue's configuration. It will not start unless something changes, even after the other jobs have ended.");
+        }
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(kueue(&[workload("train", requests.clone())]).replace(name, "RESOURCE"), @"Job ml/train is waiting for quota. It can never be admitted. It requests RESOURCE, which isn't in the coveredResources of ClusterQueue team. Add it there, or to resources.excludeResourcePrefixes in Kueue's configuration. It will not start unless something changes, even after the other jobs have ended.");
+        }
         assert_starts(&kueue(&[refused("stuck", requests.clone(), "Pending", ""), manifest(gpus(8))]));
         for resources in
             [json!({"quotaCheckStrategy": "IgnoreUndeclared"}), json!({"excludeResourcePrefixes": [name]})]
@@ -167,7 +159,7 @@ fn a_resource_that_was_admitted_without_a_flavor_needs_no_quota() {
 fn other_accelerators_have_quota() {
     let tpus = json!({"google.com/tpu": 8});
     let items = [&first(tpus.clone())[..], &[team(&tpus), manifest(tpus.clone())]].concat();
-    assert_has(&kueue(&items), &["8 google.com/tpu over", "as soon as ml/first ends", "around 13:54"]);
+    insta::assert_snapshot!(kueue(&items), @"Job ml/train is waiting for quota. It is 8 google.com/tpu over the available quota. Jobs in team don't preempt one another. It can start as soon as ml/first ends. It should start around 13:54 if no other job is submitted.");
 }
 
 #[test]
@@ -183,10 +175,7 @@ fn each_pod_set_gets_its_own_flavor() {
     let train = spec(workload("train", gpus(8)), json!({"podSets": sets}));
     let items = [flavor("small", "n2"), flavor("any", "n1"), queue, train];
     assert_starts(&kueue(&items));
-    assert_has(
-        &kueue(&[&items[..], &first(gpus(8))].concat()),
-        &["as soon as ml/first ends", "around 13:54"],
-    );
+    insta::assert_snapshot!(kueue(&[&items[..], &first(gpus(8))].concat()), @"Job ml/train is waiting for quota. It is 8 GPUs over the available quota. Jobs in team don't preempt one another. It can start as soon as ml/first ends. It should start around 13:54 if no other job is submitted.");
 }
 
 #[test]
@@ -194,32 +183,25 @@ fn requests_come_from_kueue_or_else_from_limit_ranges() {
     let queue = team(&json!({"cpu": 10, "nvidia.com/gpu": 8}));
     let status =
         json!({"resourceRequests": [{"name": "main", "resources": {"cpu": "16", "nvidia.com/gpu": 1}}]});
-    let never = ["can never be admitted", "10 CPUs", "16 CPUs"];
-    assert_stuck(
-        &kueue(&[queue.clone(), with(workload("train", gpus(1)), json!({"status": status}))]),
-        &never,
-    );
+    insta::assert_snapshot!(kueue(&[queue.clone(), with(workload("train", gpus(1)), json!({"status": status}))]), @"Job ml/train is waiting for quota. It can never be admitted. The most that team can ever get is 10 CPUs. To admit 16 CPUs, raise the nominalQuota of flavor any in the ClusterQueue. It will not start unless something changes, even after the other jobs have ended.");
     let range = |limit: Value| {
         object("v1", "LimitRange", "usual", json!({"limits": [with(limit, json!({"type": "Container"}))]}))
     };
-    assert_stuck(
-        &kueue(&[queue.clone(), range(json!({"defaultRequest": {"cpu": 16}})), manifest(gpus(1))]),
-        &never,
-    );
+    insta::assert_snapshot!(kueue(&[queue.clone(), range(json!({"defaultRequest": {"cpu": 16}})), manifest(gpus(1))]), @"Job ml/train is waiting for quota. It can never be admitted. The most that team can ever get is 10 CPUs. To admit 16 CPUs, raise the nominalQuota of flavor any in the ClusterQueue. It will not start unless something changes, even after the other jobs have ended.");
     let capped = |cpus: u32| {
         kueue(&[queue.clone(), range(json!({"max": {"cpu": 4}})), manifest(json!({"cpu": cpus}))])
     };
-    assert_stuck(&capped(5), &["more cpu than the max of 4 in LimitRange usual"]);
+    insta::assert_snapshot!(capped(5), @"Job ml/train can't start. Its container main asks for more cpu than the max of 4 in LimitRange usual. Change the container's resources, or the LimitRange's spec.limits.");
     assert_starts(&capped(4));
 }
 
 #[test]
 fn a_resource_quota_limits_pods_that_do_not_exist_yet() {
     let quota = object("v1", "ResourceQuota", "cap", json!({"hard": {"requests.nvidia.com/gpu": "4"}}));
-    assert_stuck(&kueue(&[quota.clone(), manifest(gpus(5))]), &["spec.hard of ResourceQuota cap"]);
+    insta::assert_snapshot!(kueue(&[quota.clone(), manifest(gpus(5))]), @"Job ml/train can't start. It needs 5 of requests.nvidia.com/gpu, which exceeds the spec.hard of ResourceQuota cap (4). Raise that, or request less.");
     assert_starts(&kueue(&[quota.clone(), manifest(gpus(4))]));
     let used = with(quota, json!({"status": {"used": {"requests.nvidia.com/gpu": "1"}}}));
-    assert_has(&kueue(&[used, manifest(gpus(4))]), &["than is left in ResourceQuota cap"]);
+    insta::assert_snapshot!(kueue(&[used, manifest(gpus(4))]), @"Job ml/train has no reliable start time. It needs more requests.nvidia.com/gpu than is left in ResourceQuota cap (requested: 4, used: 1, limit: 4).");
 }
 
 #[test]
@@ -230,15 +212,15 @@ fn the_schedulers_message_counts_despite_an_unrelated_terminating_pod() {
     let train = |message| refused("train", gpus(8), "Pending", message);
     let limit_range =
         train("resources didn't satisfy LimitRange constraints: requests must not be above the max");
-    assert_stuck(&kueue(&[leaving(json!({"cpu": 1})), limit_range]), &["Kueue refuses it", "LimitRange"]);
-    assert_stuck(&kueue(&[leaving(json!({"cpu": 1})), train(NO_QUOTA)]), &["no reliable start", NO_QUOTA]);
+    insta::assert_snapshot!(kueue(&[leaving(json!({"cpu": 1})), limit_range]), @r#"Job ml/train can't start. Kueue refuses it: "resources didn't satisfy LimitRange constraints: requests must not be above the max". Change its containers' resources, or the spec.limits of the LimitRange in its namespace."#);
+    insta::assert_snapshot!(kueue(&[leaving(json!({"cpu": 1})), train(NO_QUOTA)]), @r#"Job ml/train has no reliable start time. Kueue reports "couldn't assign flavors to pod set main: insufficient unused quota". The simulation doesn't reproduce this problem, so it can't predict when the job will start. Add the output of `kubectl get configmap -n kueue-system kueue-manager-config -o yaml`."#);
     // This pod does explain the wait, because the other node is full.
     let full =
         [running("other", "n1", 18, gpus(8)), leaving(gpus(8)), train("topology doesn't allow to fit")];
-    assert!(!kueue(&full).contains("no reliable start"));
+    insta::assert_snapshot!(kueue(&full), @"Job ml/train is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately.");
     // The model also keeps this job pending, but not for this reason.
     let items = [&first(gpus(8))[..], &[train("DeviceClass gpu.example.com is not mapped")]].concat();
-    assert_stuck(&kueue(&items), &["no reliable start", "DeviceClass"]);
+    insta::assert_snapshot!(kueue(&items), @r#"Job ml/train has no reliable start time. Kueue reports "DeviceClass gpu.example.com is not mapped". The simulation doesn't reproduce this problem, so it can't predict when the job will start. Add the output of `kubectl get configmap -n kueue-system kueue-manager-config -o yaml`."#);
 }
 
 #[test]
@@ -248,7 +230,7 @@ fn a_preempted_job_names_its_preemptor() {
         with(condition("Evicted", "True", "Preempted", message), json!({"lastTransitionTime": at("11:29")}));
     let train = with(refused("train", gpus(8), "", ""), json!({"status": {"conditions": [evicted]}}));
     let items = [&first(gpus(8))[..], &[train]].concat();
-    assert_has(&kueue(&items), &["Kueue preempted it at 11:29 to make room for ml/first.", "around 13:54"]);
+    insta::assert_snapshot!(kueue(&items), @"Job ml/train is waiting for quota. It is 8 GPUs over the available quota. Jobs in team don't preempt one another. It can start as soon as ml/first ends. It should start around 13:54 if no other job is submitted. Kueue preempted it at 11:29 to make room for ml/first.");
 }
 
 #[test]
@@ -260,8 +242,8 @@ fn a_namespace_must_match_the_selector() {
     };
     let (by_label, train) = (selecting(json!({"matchLabels": {"team": "a"}})), workload("train", gpus(8)));
     let namespace = |team| json!({"kind": "Namespace", "metadata": {"name": "ml", "labels": {"team": team}}});
-    assert_stuck(&kueue(&[selecting(Value::Null), train.clone()]), &["has no spec.namespaceSelector"]);
-    assert_stuck(&kueue(&[by_label.clone(), namespace("b"), train.clone()]), &["because of the label team"]);
+    insta::assert_snapshot!(kueue(&[selecting(Value::Null), train.clone()]), @"Job ml/train can't start. ClusterQueue team has no spec.namespaceSelector, so it accepts no namespace. Set that field to {} to accept all of them.");
+    insta::assert_snapshot!(kueue(&[by_label.clone(), namespace("b"), train.clone()]), @"Job ml/train can't start. Its namespace ml doesn't match the spec.namespaceSelector of ClusterQueue team, because of the label team. Change the label or the selector.");
     assert_starts(&kueue(&[by_label.clone(), namespace("a"), train.clone()]));
     assert_has(&kueue(&[by_label, train]), &["kubectl get namespaces"]);
 }
@@ -272,37 +254,36 @@ fn admission_checks_hold_quota_without_a_start_time() {
         spec(team(&gpus(8)), json!({"admissionChecksStrategy": {"admissionChecks": [{"name": "budget"}]}}));
     let checks = json!({"status": {"admissionChecks": [{"name": "budget", "state": "Pending", "message": "Ask Pat"}]}});
     let waiting = |name| with(reserved(name, gpus(8), &["QuotaReserved"]), checks.clone());
-    assert_stuck(
-        &kueue(&[queue.clone(), waiting("train")]),
-        &["admission check budget is Pending (\"Ask Pat\")"],
-    );
-    assert_stuck(&kueue(&[queue.clone(), waiting("early"), manifest(gpus(8))]), &["held up by ml/early"]);
-    assert_has(&kueue(&[queue, manifest(gpus(8))]), &["also has to pass the admission check budget"]);
+    insta::assert_snapshot!(kueue(&[queue.clone(), waiting("train")]), @r#"Job ml/train can't start. It has quota, but its admission check budget is Pending ("Ask Pat"). It is admitted once that check's controller sets it to Ready."#);
+    insta::assert_snapshot!(kueue(&[queue.clone(), waiting("early"), manifest(gpus(8))]), @r#"Job ml/train is waiting for quota. It is 8 GPUs over the available quota. Jobs in team don't preempt one another. It will not start unless something changes, even after the other jobs have ended. That only gives it quota. It also has to pass the admission check budget, and the dump doesn't say how long that takes. It is held up by ml/early, which holds resources without running. It has quota, but its admission check budget is Pending ("Ask Pat"). It is admitted once that check's controller sets it to Ready."#);
+    insta::assert_snapshot!(kueue(&[queue, manifest(gpus(8))]), @"Job ml/train is pending. It goes next. Kueue will admit it in the next cycle. It doesn't have to wait for any job to end. It should start immediately. That only gives it quota. It also has to pass the admission check budget, and the dump doesn't say how long that takes.");
 }
 
 #[test]
 fn held_and_gated_workloads_take_no_quota() {
     let gate =
         json!({"metadata": {"annotations": {"kueue.x-k8s.io/admission-gated-by": "example.com/budget"}}});
-    for (reason, more) in [("OnHold", json!({})), ("Pending", gate.clone())] {
+    let hold = |reason: &str, more: &Value| {
         let held = |name| with(refused(name, gpus(8), reason, "scaled to zero"), more.clone());
         assert_starts(&kueue(&[held("parked"), manifest(gpus(8))]));
-        assert_stuck(&kueue(&[held("train")]), &["can't start"]);
-    }
-    assert_stuck(&kueue(&[with(manifest(gpus(8)), gate)]), &["gated by example.com/budget"]);
+        kueue(&[held("train")])
+    };
+    insta::assert_snapshot!(hold("OnHold", &json!({})), @r#"Job ml/train can't start. Its Workload is on hold, and Kueue reports "scaled to zero"."#);
+    insta::assert_snapshot!(hold("Pending", &gate), @"Job ml/train can't start. It is gated by example.com/budget. Kueue considers it once the annotation kueue.x-k8s.io/admission-gated-by is removed from the job.");
+    insta::assert_snapshot!(kueue(&[with(manifest(gpus(8)), gate)]), @"Job ml/train can't start. It is gated by example.com/budget. Kueue considers it once the annotation kueue.x-k8s.io/admission-gated-by is removed from the job.");
     let gates = json!({"template": {"spec": {"schedulingGates": [{"name": "example.com/data"}]}}});
-    assert_stuck(&kueue(&[spec(manifest(gpus(8)), gates)]), &["scheduling gate example.com/data"]);
+    insta::assert_snapshot!(kueue(&[spec(manifest(gpus(8)), gates)]), @"Job ml/train can't start. Its pods have the scheduling gate example.com/data. They aren't scheduled until its controller removes it from their spec.schedulingGates.");
 }
 
 #[test]
 fn an_admitted_job_without_pods_gets_no_start_time() {
     let train = reserved("train", gpus(8), &["QuotaReserved", "Admitted"]);
-    assert_stuck(&kueue(std::slice::from_ref(&train)), &["none of its pods", "kubectl get events"]);
+    insta::assert_snapshot!(kueue(std::slice::from_ref(&train)), @"Job ml/train is pending for an unknown reason. Kueue has admitted the job, but the dump has none of its pods. Its controller may be failing to create them. Add the output of `kubectl get events -A -o json`.");
     let event = json!({
         "kind": "Event", "reason": "FailedCreate", "message": "serviceaccount not found", "lastTimestamp": at("11:59"),
         "involvedObject": {"kind": "Job", "namespace": "ml", "name": "train"},
     });
-    assert_stuck(&kueue(&[train, event]), &["can't create its pods", "serviceaccount not found"]);
+    insta::assert_snapshot!(kueue(&[train, event]), @r#"Job ml/train can't start. Its controller can't create its pods: "serviceaccount not found"."#);
 }
 
 #[test]
@@ -319,33 +300,27 @@ fn a_broken_kueue_object_affects_only_its_own_jobs() {
     let on_flavor = old(json!({"resourceGroups": [group("retired", &gpus(8))]}));
     let inactive = json!({"status": {"conditions": [condition("Active", "False", "AdmissionCheckNotFound", "no check")]}});
     let racks = object(KUEUE, "ResourceFlavor", "retired", json!({"topologyName": "racks"}));
-    for (broken, reason) in [
-        (
-            vec![],
-            "There is no ClusterQueue named old. Create it, or change the spec.clusterQueue of LocalQueue other.",
-        ),
-        (vec![on_flavor.clone()], "there is no ResourceFlavor named retired"),
-        (vec![on_flavor, racks], "spec.topologyName of its ResourceFlavor retired is racks"),
-        (vec![old(json!({"stopPolicy": "Hold"}))], "Its ClusterQueue old is stopped"),
-        (vec![with(old(json!({})), inactive)], "ClusterQueue old is inactive. Its status says \"no check\""),
-        (vec![old(json!({"cohortName": "a"})), cohort("a", "b"), cohort("b", "a")], "is part of a cycle"),
-        (
-            vec![old(json!({"queueingStrategy": "Lottery"}))],
-            "can't read ClusterQueue \"old\", spec.queueingStrategy",
-        ),
-    ] {
+    let with_broken = |broken: &[Value]| {
         let local = object(KUEUE, "LocalQueue", "other", json!({"clusterQueue": "old"}));
         let in_old = |name| spec(workload(name, gpus(8)), json!({"queueName": "other"}));
-        assert_stuck(&kueue(&[&broken[..], &[local.clone(), in_old("train")]].concat()), &[reason]);
-        assert_has(&kueue(&[&broken[..], &[local, in_old("stuck"), manifest(gpus(8))]].concat()), &[AT_ONCE]);
-    }
+        let other = kueue(&[broken, &[local.clone(), in_old("stuck"), manifest(gpus(8))]].concat());
+        assert_starts(&sentences_with(&other, "start"));
+        kueue(&[broken, &[local, in_old("train")]].concat())
+    };
+    insta::assert_snapshot!(with_broken(&[]), @"Job ml/train can't start. There is no ClusterQueue named old. Create it, or change the spec.clusterQueue of LocalQueue other.");
+    insta::assert_snapshot!(with_broken(std::slice::from_ref(&on_flavor)), @"Job ml/train can't start. ClusterQueue old is inactive, because there is no ResourceFlavor named retired. Create it, or remove it from the queue's spec.resourceGroups.");
+    insta::assert_snapshot!(with_broken(&[on_flavor, racks]), @"Job ml/train can't start. ClusterQueue old is inactive, because the spec.topologyName of its ResourceFlavor retired is racks, and there is no such Topology. Create it, or remove that field.");
+    insta::assert_snapshot!(with_broken(&[old(json!({"stopPolicy": "Hold"}))]), @"Job ml/train can't start. Its ClusterQueue old is stopped. Change its spec.stopPolicy from Hold to None.");
+    insta::assert_snapshot!(with_broken(&[with(old(json!({})), inactive)]), @r#"Job ml/train can't start. ClusterQueue old is inactive. Its status says "no check"."#);
+    insta::assert_snapshot!(with_broken(&[old(json!({"cohortName": "a"})), cohort("a", "b"), cohort("b", "a")]), @"Job ml/train can't start. Kueue ignores ClusterQueue old, because the spec.parentName of Cohort b is part of a cycle.");
+    insta::assert_snapshot!(with_broken(&[old(json!({"queueingStrategy": "Lottery"}))]), @r#"Job ml/train can't start. The forecast can't read ClusterQueue "old", spec.queueingStrategy: expected one of BestEffortFIFO, StrictFIFO, found "Lottery". The job uses a cluster with the unreadable ClusterQueue old, which the forecast doesn't model."#);
     let labels = json!({"kueue.x-k8s.io/priority-class": "urgent"});
     let applied =
         json!({"metadata": {"creationTimestamp": at("11:00"), "labels": labels}, "spec": {"suspend": true}});
-    assert_stuck(&kueue(&[with(manifest(gpus(8)), applied)]), &["no WorkloadPriorityClass named urgent"]);
+    insta::assert_snapshot!(kueue(&[with(manifest(gpus(8)), applied)]), @"Job ml/train can't start. The files have no WorkloadPriorityClass named urgent, and Kueue creates no Workload without it. Create it, or change the job's label kueue.x-k8s.io/priority-class.");
     let unreadable =
         |name| spec(workload(name, gpus(8)), json!({"podSets": [{"name": "main", "template": {}}]}));
-    assert_stuck(&kueue(&[unreadable("train")]), &["can't read Workload \"ml/train\""]);
+    insta::assert_snapshot!(kueue(&[unreadable("train")]), @r#"Job ml/train can't start. The forecast can't read Workload "ml/train", template.spec.containers: expected a list of containers."#);
     assert_starts(&kueue(&[unreadable("odd"), manifest(gpus(8))]));
 }
 
@@ -393,11 +368,8 @@ fn volcano_job(more: Value) -> Value {
 
 #[test]
 fn a_volcano_job_needs_no_queue_object_and_names_its_selector() {
-    assert_has(&headline(&[volcano_job(json!({}))], &[]), &[AT_ONCE]);
-    assert_stuck(
-        &volcano(&[volcano_job(json!({"nodeSelector": {"pool": "a100"}}))]),
-        &["nodeSelector (pool=a100)"],
-    );
+    insta::assert_snapshot!(headline(&[volcano_job(json!({}))], &[]), @"Job ml/train should start immediately. The files don't include Volcano's configuration, which determines how queues share the cluster. Add the output of `kubectl get configmap -n volcano-system volcano-scheduler-configmap -o yaml`.");
+    insta::assert_snapshot!(volcano(&[volcano_job(json!({"nodeSelector": {"pool": "a100"}}))]), @"Job ml/train is waiting for room on the nodes. No node matches ml/train. No node has the labels in its nodeSelector (pool=a100). It will not start unless something changes, even after the other jobs have ended.");
 }
 
 #[test]
@@ -412,9 +384,9 @@ fn an_enqueued_pod_group_without_pods_counts_against_the_overcommit_limit() {
     };
     let items =
         [with(group, json!({"status": {"phase": "Running"}})), pod, empty("idle"), volcano_job(json!({}))];
-    assert_has(&volcano(&items), &["isn't enqueued", "as soon as ml/first ends", "held up by ml/idle"]);
-    assert_stuck(&volcano(&[empty("train")]), &["Inqueue but has no pods"]);
-    assert_stuck(&volcano(&[object(VOLCANO, "PodGroup", "train", json!({}))]), &["has no pods"]);
+    insta::assert_snapshot!(volcano(&items), @"Job ml/train is waiting for room on the nodes. It isn't enqueued: running and enqueued jobs already claim the cluster. It needs 8 GPUs. With running and enqueued jobs counted, the overcommit plugin allows only another 3.2 GPUs. It can start as soon as ml/first ends. It should start around 13:54 if no other job is submitted. It is held up by ml/idle, which holds resources without running. Its PodGroup is Inqueue but has no pods, and its spec.minResources still count against other jobs. Check the events of the object that owns it, or delete it if it is left over.");
+    insta::assert_snapshot!(volcano(&[empty("train")]), @"Job ml/train can't start. Its PodGroup is Inqueue but has no pods, and its spec.minResources still count against other jobs. Check the events of the object that owns it, or delete it if it is left over.");
+    insta::assert_snapshot!(volcano(&[object(VOLCANO, "PodGroup", "train", json!({}))]), @"Job ml/train can't start. Its PodGroup has no pods. Check the events of the object that owns it, or delete it if it is left over.");
 }
 
 #[test]
@@ -422,8 +394,8 @@ fn volcano_caps_any_resource_and_outlives_a_deleted_queue() {
     let tpus = json!({"google.com/tpu": 4});
     let queue = object(VOLCANO, "Queue", "team", json!({"capability": tpus, "parent": "gone"}));
     let jobs = ["first", "train"].map(|name| pod_group(VOLCANO, name, "team", tpus.clone())).concat();
-    assert_has(&volcano(&[&jobs[..], &[queue]].concat()), &["4 google.com/tpu", "as soon as ml/first ends"]);
-    assert_stuck(&volcano(&jobs), &["There is no Queue named team", "spec.queue of PodGroup train"]);
+    insta::assert_snapshot!(volcano(&[&jobs[..], &[queue]].concat()), @"Job ml/train is waiting for quota. Queue team would exceed its limit. The job needs 4 google.com/tpu on top of the 4 google.com/tpu already counted, and the queue's limit is 4 google.com/tpu. It can start as soon as ml/first ends. It should start around 13:54 if no other job is submitted.");
+    insta::assert_snapshot!(volcano(&jobs), @"Job ml/train can't start. There is no Queue named team. Create it, or change the spec.queue of PodGroup train.");
 }
 
 fn kai(items: &[Value]) -> String {
@@ -450,19 +422,18 @@ fn kai_ignores_orphans_counts_amd_gpus_and_tells_of_preemption() {
     for requests in [gpus(8), json!({"amd.com/gpu": 8})] {
         let nodes = ["n1", "n2"].map(|name| node(name, requests.clone()));
         let items = [nodes, job("first", "team", &requests), job("train", "team", &requests)].concat();
-        assert_has(&kai(&items), &["would exceed team's limit", "around 13:54"]);
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(kai(&items), @"Job ml/train is waiting for quota. It would exceed team's limit. It asks for 8 GPUs. The queue uses 8 GPUs, and its limit is 8 GPUs. It can start as soon as ml/first ends. It should start around 13:54 if no other job is submitted.");
+        }
     }
-    assert_stuck(
-        &kai(&job("train", "older", &gpus(1))),
-        &["KAI ignores Queue older", "spec.parentQueue of Queue old is gone"],
-    );
+    insta::assert_snapshot!(kai(&job("train", "older", &gpus(1))), @"Job ml/train can't start. KAI ignores Queue older, because the spec.parentQueue of Queue old is gone, and there is no such queue.");
     let event = json!({
         "kind": "Event", "reason": "Evict", "lastTimestamp": at("12:00"),
         "message": "Pod ml/train-0 was preempted by higher priority workload ml/first",
         "involvedObject": {"kind": "PodGroup", "namespace": "ml", "name": "train"},
     });
     let items = [&job("first", "team", &gpus(8))[..], &job("train", "team", &gpus(8)), &[event]].concat();
-    assert_has(&kai(&items), &["KAI preempted it at 12:00 to make room for ml/first."]);
+    insta::assert_snapshot!(kai(&items), @"Job ml/train is waiting for quota. It would exceed team's limit. It asks for 8 GPUs. The queue uses 8 GPUs, and its limit is 8 GPUs. It can start as soon as ml/first ends. It should start around 13:54 if no other job is submitted. KAI preempted it at 12:00 to make room for ml/first.");
 }
 
 #[test]

@@ -2,13 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::common::switchyard;
+use crate::common::{sentences_with, switchyard};
 use crate::forecasts::dumps::{gpus, pending, with};
 use crate::forecasts::manifests::{
-    file, headline, in_kai, in_kueue, job, kai, kueue, labeled, object, template, volcano, volcano_job,
+    assert_starts, file, headline, in_kai, in_kueue, job, kai, kueue, labeled, object, template, volcano,
+    volcano_job,
 };
-
-const AT_ONCE: &str = "should start immediately";
 
 /// The headlines of one pod with this `spec` under kube-scheduler, Kueue without a topology, Volcano and KAI.
 fn headlines(spec: &Value, more: &[Value]) -> [String; 4] {
@@ -38,21 +37,29 @@ fn a_runtime_class_adds_its_node_selector_and_tolerations() {
         labeled(crate::forecasts::dumps::node("k0", gpus(8)), json!({"kata": "true"})),
         json!({"spec": {"taints": [{"key": "kata", "effect": "NoSchedule"}]}}),
     );
-    for (more, starts) in [
-        (vec![selective.clone()], false),
-        (vec![selective.clone(), tainted.clone()], false),
-        (vec![tolerant, tainted], true),
-    ] {
-        for said in headlines(&spec, &more) {
-            assert_eq!(said.contains(AT_ONCE), starts, "{said}");
-        }
+    let cluster = [selective.clone()];
+    insta::assert_snapshot!(headlines(&spec, &cluster).join("\n"), @"
+    Your job ml/new-0 will not start unless something changes. Its nodeSelector requires kata=true, but nodes n0, n1, n2 and 1 more have no such label.
+    Job ml/new is waiting for room on the nodes. It would get quota, but no node. No node has the labels in its nodeSelector (kata=true). It will not start unless something changes, even after the other jobs have ended. Later on, in at least one of the forecast's runs, job ml/new keeps losing its quota because its pods don't all start in time.
+    Job ml/new is waiting for room on the nodes. No node matches ml/new. No node has the labels in its nodeSelector (kata=true). It will not start unless something changes, even after the other jobs have ended.
+    Job ml/new is waiting for room on the nodes. It doesn't fit on any node. No node has the labels in its nodeSelector (kata=true). It will not start unless something changes, even after the other jobs have ended.
+    ");
+    insta::assert_snapshot!(headlines(&spec, &[selective, tainted.clone()]).join("\n"), @"
+    Your job ml/new-0 will not start unless something changes. It doesn't tolerate the taint kata:NoSchedule on node k0. Its nodeSelector requires kata=true, but nodes n0, n1, n2 and 1 more have no such label.
+    Job ml/new is waiting for room on the nodes. It would get quota, but no node. Every node that could run it has a taint that isn't in its tolerations, such as kata on k0. It will not start unless something changes, even after the other jobs have ended. Later on, in at least one of the forecast's runs, job ml/new keeps losing its quota because its pods don't all start in time.
+    Job ml/new is waiting for room on the nodes. No node matches ml/new. Every node that could run it has a taint that isn't in its tolerations, such as kata on k0. It will not start unless something changes, even after the other jobs have ended.
+    Job ml/new is waiting for room on the nodes. It doesn't fit on any node. Every node that could run it has a taint that isn't in its tolerations, such as kata on k0. It will not start unless something changes, even after the other jobs have ended.
+    ");
+    for said in headlines(&spec, &[tolerant, tainted]) {
+        assert_starts(&said);
     }
     let bare = with(pending("new", gpus(8)), json!({"spec": spec}));
     let mut manifest = bare.clone();
     manifest["metadata"]["creationTimestamp"] = Value::Null;
-    let cluster = [selective];
-    assert!(!headline("new", &cluster, &[manifest]).contains(AT_ONCE));
-    assert!(headline("new", &cluster, &[bare]).contains(AT_ONCE), "an existing pod isn't changed");
+    insta::assert_snapshot!(headline("new", &cluster, &[manifest]), @"Your job ml/new will not start unless something changes. Its nodeSelector requires kata=true, but nodes n0, n1, n2 and 1 more have no such label.");
+
+    // An existing pod isn't changed.
+    assert_starts(&headline("new", &cluster, &[bare]));
 
     let in_topology = in_kueue(job(1, &with(template(8), json!({"spec": spec}))));
     let said = headline("new", &kueue(8, "main"), &[in_topology, runtime_class(&json!({}))]);
@@ -61,9 +68,12 @@ fn a_runtime_class_adds_its_node_selector_and_tolerations() {
 
 #[test]
 fn a_node_name_is_named_and_restricts_the_pods() {
-    for said in headlines(&json!({"nodeName": "g9"}), &[]) {
-        assert!(said.contains("nodeName: g9") && !said.contains(AT_ONCE), "{said}");
-    }
+    insta::assert_snapshot!(headlines(&json!({"nodeName": "g9"}), &[]).join("\n"), @"
+    Your job ml/new-0 will not start unless something changes, but this is uncertain. Its nodeSelector requires metadata.name=g9, which rules out nodes n0, n1, n2 and 1 more. The pod uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
+    Job ml/new is waiting for room on the nodes. It would get quota, but no node. No node has the labels in its nodeSelector (metadata.name=g9). It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model. Later on, in at least one of the forecast's runs, job ml/new keeps losing its quota because its pods don't all start in time.
+    Job ml/new is waiting for room on the nodes. No node matches ml/new. No node has the labels in its nodeSelector (metadata.name=g9). It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
+    Job ml/new is waiting for room on the nodes. It doesn't fit on any node. No node has the labels in its nodeSelector (metadata.name=g9). It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
+    ");
     let pinned = json!({"template": with(template(8), json!({"spec": {"nodeName": "n1"}}))});
     for (pods, fits) in [(1, true), (2, false)] {
         let said = headline("new", &volcano(), &[volcano_job(pods, pinned.clone())]);
@@ -82,11 +92,12 @@ fn an_unknown_scheduler_is_named() {
 fn volcano_only_accepts_jobs_in_leaf_queues() {
     let mut cluster = volcano();
     cluster.push(object("scheduling.volcano.sh/v1beta1", "Queue", "kid", json!({"parent": "small"})));
-    for (queue, words) in [("small", "small is a parent queue"), ("kid", AT_ONCE)] {
+    let in_queue = |queue: &str| {
         let job = with(volcano_job(1, json!({})), json!({"spec": {"queue": queue}}));
-        let said = headline("new", &cluster, &[job]);
-        assert!(said.contains(words), "{said}");
-    }
+        headline("new", &cluster, &[job])
+    };
+    insta::assert_snapshot!(in_queue("small"), @"Job ml/new can't start. Volcano only accepts jobs in leaf queues, and small is a parent queue. Change the job's spec.queue.");
+    assert_starts(&in_queue("kid"));
 }
 
 #[test]
@@ -105,6 +116,5 @@ fn a_mistyped_queue_label_is_named() {
 #[test]
 fn the_assumptions_say_when_resource_quotas_are_checked() {
     let said = switchyard(&["now", &file(&kueue(8, "main"), &[in_kueue(job(1, &template(8)))])]).out;
-    let said = said.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(said.contains("ResourceQuotas are only checked if they are in the files"), "{said}");
+    insta::assert_snapshot!(sentences_with(&said, "ResourceQuota"), @"Autoscaling is not modeled, and ResourceQuotas are only checked if they are in the files.");
 }

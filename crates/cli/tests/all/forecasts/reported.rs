@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use super::dumps::{claiming, devices, dump, gpus, node, pending, running, service, with};
 use super::manifests::{self, in_kueue, labeled};
 use super::stuck_pods::{
-    answer, assert_says, claim, controller, event, g1, manifest, mounting, object, quota, spec, train,
+    answer, assert_says, claim, controller, event, g1, headline_at, manifest, mounting, object, quota, spec,
+    train,
 };
 use crate::common::{figures, switchyard};
 
@@ -88,7 +89,7 @@ fn the_autoscalers_latest_decision_replaces_our_guess() {
     }
     assert_says(&[cloud(), manifest(train())], "unknown", &["scaled to zero"]);
     let with_gpus = labeled(cloud(), json!({"node.kubernetes.io/instance-type": "g5.xlarge"}));
-    assert_says(&[with_gpus, train()], "never", &["device plugin may be missing"]);
+    insta::assert_snapshot!(headline_at(&[with_gpus, train()], "never"), @"Your job ml/train will not start unless something changes. No node offers nvidia.com/gpu. Its device plugin may be missing or broken.");
 }
 
 #[test]
@@ -96,7 +97,7 @@ fn a_rolling_update_that_waits_for_its_own_old_pod_is_named() {
     let beside = |owner| {
         [g1(), in_replica_set(service("old", "g1", gpus(4)), owner), in_replica_set(train(), "chat-2")]
     };
-    assert_says(&beside("chat-1"), "never", &["rolling update of Deployment chat", "ml/old", "Recreate"]);
+    insta::assert_snapshot!(headline_at(&beside("chat-1"), "never"), @"Your job ml/train will not start unless something changes. The rolling update of Deployment chat is stuck. This pod needs the place of the old pod ml/old, which only stops once this one is ready. Set the Deployment's strategy to Recreate, or raise its maxUnavailable to 1 or more.");
     for owner in ["chat-2", "search-1"] {
         assert!(!headline(&beside(owner)).contains("rolling update"));
     }
@@ -105,8 +106,8 @@ fn a_rolling_update_that_waits_for_its_own_old_pod_is_named() {
 #[test]
 fn a_gpu_that_is_not_allocatable_is_unhealthy() {
     let damaged = || with(node("g1", gpus(7)), json!({"status": {"capacity": gpus(8)}}));
-    assert_says(&[damaged(), pending("train", gpus(8))], "never", &["1 is unhealthy"]);
-    assert_says(&[damaged(), running("old", "g1", 18, gpus(7)), train()], "18:00", &["1 is unhealthy"]);
+    insta::assert_snapshot!(headline_at(&[damaged(), pending("train", gpus(8))], "never"), @"Your job ml/train will not start unless something changes. Node g1 has a capacity of 8 nvidia.com/gpu but only 7 allocatable, so 1 is unhealthy. Check the device plugin's log.");
+    insta::assert_snapshot!(headline_at(&[damaged(), running("old", "g1", 18, gpus(7)), train()], "18:00"), @"Your job ml/train should start around 13:54 if no other job is submitted. It would fit if all devices were healthy. Node g1 has a capacity of 8 nvidia.com/gpu but only 7 allocatable, so 1 is unhealthy. Check the device plugin's log.");
     assert_says(&[damaged(), pending("train", gpus(9))], "never", &["It requests 9"]);
 }
 
@@ -161,7 +162,10 @@ fn a_new_pod_needs_the_classes_that_it_names() {
         let class = || object(version, kind, "high", json!({"value": 1}));
         let pod = |name| manifest(spec(train(), json!({field: name})));
         assert_says(&[g1(), class(), pod("high")], "now", &[]);
-        assert_says(&[g1(), class(), pod("hihg")], "never", &[&format!("no {kind} named hihg")]);
+        let misspelled = headline_at(&[g1(), class(), pod("hihg")], "never");
+        insta::allow_duplicates! {
+            insta::assert_snapshot!(misspelled.replace(kind, "CLASS").replace(field, "FIELD"), @"Your job ml/train will not start unless something changes. There is no CLASS named hihg, so the API server rejects the pod. Create it, or correct the FIELD.");
+        }
         assert_says(&[g1(), pod("high")], "unknown", &[&kind.to_lowercase()]);
     }
 }

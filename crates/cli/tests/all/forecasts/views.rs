@@ -167,11 +167,8 @@ fn assert_views_agree(files: &Files) -> usize {
 
         if let Some(steps) = forecast.queues.as_ref().and_then(|report| report.now.steps.get(&row.job)) {
             let explanation = &queues.as_ref().unwrap().pending[&row.job];
-            assert_eq!(
-                (&explanation.title, &explanation.steps),
-                (&format!("Why {name} is pending"), steps),
-                "{about}"
-            );
+            assert!(explanation.title.contains(&format!(" {name} ")), "{about}: {}", explanation.title);
+            assert_eq!(&explanation.steps, steps, "{about}");
         }
 
         let listed = &now["jobs"][place];

@@ -95,7 +95,7 @@ fn a_service_serves_more_with_the_advised_evictions() {
             .set("policy", policy)
             .set("service", format!("chat:gpus={gpus},min=1,max=3"));
         let (before, notes) = (case.replay().unwrap(), case.run(&["replay", "jobs.csv"]).unwrap().err);
-        if notes.contains("each account a queue with --team") {
+        if notes.contains("--team") {
             case.set("team", format!("chat={},a={}", 3 * gpus, (nodes - 3) * gpus)).set("reclaim", "on");
         } else if notes.contains("try kai") && case.one_of(&[true, false]) {
             case.set("policy", "kai");

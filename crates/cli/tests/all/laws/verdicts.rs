@@ -97,10 +97,7 @@ fn policies_with_equal_terms_are_still_ranked_against_each_other() {
 #[test]
 fn jobs_that_arrive_after_the_stop_time_count_as_not_started() {
     let answer = one_team("late-jobs").set("policy", "fcfs").ask("stop-after=90s").unwrap();
-    assert!(
-        answer["headline"].as_str().unwrap().contains("2 jobs started in the baseline but not"),
-        "{answer}"
-    );
+    insta::assert_snapshot!(answer["headline"].as_str().unwrap(), @"With stop-after=90s, there is no verdict. The two sides can't be compared, because 2 jobs started in the baseline but not with the change. Runs were stopped after 1.5 min, before all jobs had finished. After the change, no job finished.");
 }
 
 /// Writing checkpoints stretches each job from 60 to 71 minutes, so the baseline finishes none before it stops.
@@ -111,14 +108,17 @@ fn no_checkpoint_interval_wins_if_other_jobs_finish() {
     let answer = case.set("policy", "easy").ask("checkpoint=best").unwrap();
     assert!(answer["curve"].is_object() && answer["curve"]["chosen"].is_null());
     assert_eq!(answer["mismatch"], "finished_jobs");
-    assert!(answer["headline"].as_str().unwrap().starts_with("No interval can be recommended."), "{answer}");
+    insta::assert_snapshot!(answer["headline"].as_str().unwrap(), @"No interval can be recommended. The two sides can't be compared, because 4 jobs finished with the change but not in the baseline. Runs were stopped after 1.1 h, before all jobs had finished. Before the change, no job finished.");
 }
 
 #[test]
 fn canceling_a_job_does_not_win() {
     let pair = ["slurm", "slurm+preempt=qos+PreemptMode=CANCEL"];
     let headlines = refusals(&urgent_job("canceled"), pair, "finished_jobs");
-    assert_eq!(headlines.matches("because 1 job finished ").count(), 2, "{headlines}");
+    insta::assert_snapshot!(headlines, @"
+    The results of slurm+PreemptType=preempt/qos+PreemptMode=CANCEL can't be compared with those of slurm, because 1 job finished under slurm but not under slurm+PreemptType=preempt/qos+PreemptMode=CANCEL.
+    With slurm+preempt=qos+PreemptMode=CANCEL, there is no verdict. The two sides can't be compared, because 1 job finished in the baseline but not with the change. Before and after the change, the cluster is overloaded (175% load), so waits keep growing the longer it runs.
+    ");
 }
 
 /// Each limit lets the team run one job at a time, so a policy that finishes all four in under four hours has ignored it.

@@ -71,13 +71,20 @@ fn llama_3s_rate_gives_419_interruptions_in_54_days() {
 #[test]
 fn a_run_that_can_never_finish_says_why_and_exits_with_5() {
     let trace = one_job("hopeless", 1_024, 365);
-    for (options, advice) in [("", "--checkpoint"), ("--checkpoint 1h --repair typical", "--repair=0")] {
+    let stopped = |options: &str| {
         let options = format!("--policy slurm --hardware dgx-h100 --failure-rate 100 {options}");
         let said = switchyard(&args("replay", &trace, &options));
-        let last = said.err.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(said.code, 5, "{}", said.err);
-        assert!(last.split_once("is unlikely to ever finish").unwrap().1.contains(advice), "{last}");
-    }
+        said.err[said.err.rfind("Job 1").unwrap()..].to_owned()
+    };
+    insta::assert_snapshot!(stopped(""), @"
+    Job 1 is unlikely to ever finish: after 1000 interruptions, it has checkpointed none of its 365 d runtime. The results only cover the run up to that point.
+    With --checkpoint=15min, the run finishes.
+    ");
+    insta::assert_snapshot!(stopped("--checkpoint 1h --repair typical"), @"
+    Job 1 is unlikely to ever finish: it waited 365 d for enough healthy nodes, with 64 still under repair. The results only cover the run up to that point.
+    With --repair=0s, the run finishes.
+    ");
 }
 
 #[test]
@@ -120,15 +127,10 @@ fn replay_compare_and_sweep_report_the_same_run() {
 #[test]
 fn impossible_options_are_refused_by_name() {
     let trace = one_job("refused", 16, 1);
-    let cases = [
-        ("--policy easy-machine --failure-rate -1", "for --failure-rate: expected failures per"),
-        ("--policy easy-machine --checkpoint soon", "expected a duration"),
-        ("--policy easy-machine --hardware h200", "unknown hardware preset"),
-        ("--policy easy-machine --hardware dgx-h100 --nodes 2 --spares 2", "--spares must be"),
-        ("--policy easy-machine --failure-rate 1 --lemons 200%", "--lemons must be"),
-    ];
-    for (options, expected) in cases {
-        let said = switchyard(&args("replay", &trace, options));
-        assert!(said.code == 2 && said.err.contains(expected), "{options}: {}", said.err);
-    }
+    let refused = |options: &str| switchyard(&args("replay", &trace, options)).error(2);
+    insta::assert_snapshot!(refused("--policy easy-machine --failure-rate -1"), @r#"error: invalid value "-1" for --failure-rate: expected failures per 1,000 node-days, such as 6.5, or llama3"#);
+    insta::assert_snapshot!(refused("--policy easy-machine --checkpoint soon"), @r#"error: invalid value "soon" for --checkpoint: expected a duration such as 90s, 15min, 1.5h, 2d or 1:30:00, or off"#);
+    insta::assert_snapshot!(refused("--policy easy-machine --hardware h200"), @r#"error: invalid value "h200" for --hardware: unknown hardware preset "h200"; expected one of dgx-a100, dgx-h100, dgx-b200, gb200-nvl72, pcie, or use the path of a file"#);
+    insta::assert_snapshot!(refused("--policy easy-machine --hardware dgx-h100 --nodes 2 --spares 2"), @"error: --spares must be less than the number of nodes, which is 2");
+    insta::assert_snapshot!(refused("--policy easy-machine --failure-rate 1 --lemons 200%"), @"error: the share in --lemons must be between 0 and 1 (0% to 100% of the nodes)");
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use switchyard_test_data::{recording, recording_path};
 
-use crate::common::{figures, file, scratch, switchyard};
+use crate::common::{figures, file, scratch, sentences_with, switchyard};
 
 const POLICIES: [&str; 4] = ["kueue", "volcano", "volcano-binpack", "kai"];
 const TWO_NODES: [&str; 6] = ["--nodes", "2", "--cpus", "64", "--gpus", "4"];
@@ -117,7 +117,7 @@ fn an_eviction_loop_is_named_and_the_replay_ends() {
     let teams = ["--team", "research=60,trading=48,infra=32", "--reclaim", "on"];
     let args = [&["replay", "--generate", "k8s-lab:200:0", "--policy", "volcano"], &teams[..]].concat();
     let said = switchyard(&args);
-    assert!(said.err.contains(" evict each other in a loop."), "{}", said.err);
+    insta::assert_snapshot!(sentences_with(&said.err, "each other"), @"Jobs 46, 101, 145 and 167 evict each other in a loop.");
     let run = figures(&args);
     assert_eq!(run["usage"]["outcomes"]["completed"], 200);
     assert!(run["eviction_loops"][0]["jobs"].as_array().unwrap().len() >= 2, "{run:#}");
@@ -129,18 +129,12 @@ fn mistakes_in_the_queues_are_named() {
     let orphan =
         "apiVersion: scheduling.run.ai/v2\nkind: Queue\nmetadata:\n  name: a\nspec:\n  parentQueue: nobody\n";
     let orphan = file("queues-orphan.yaml", orphan);
-    for (options, expected) in [
-        (&["--policy", "kueue", "--team", "a=4,c=4"][..], "there is no queue for the account \"b\""),
-        (
-            &["--policy", "kai", "--queues", &orphan],
-            "Queue \"a\", spec.parentQueue: there is no queue named \"nobody\"",
-        ),
-        (&["--policy", "kai", "--team", "a=4,a=2"], "two teams are named \"a\""),
-        (&["--policy", "kai", "--team", "a=many"], "must be whole numbers of GPUs"),
-    ] {
-        let said = switchyard(&[&["replay", &jobs], &TWO_NODES[..], options].concat());
-        assert!(said.code == 2 && said.err.contains(expected), "{options:?}: {}", said.err);
-    }
+    let refused =
+        |options: &[&str]| switchyard(&[&["replay", &jobs], &TWO_NODES[..], options].concat()).error(2);
+    insta::assert_snapshot!(refused(&["--policy", "kueue", "--team", "a=4,c=4"]), @r#"error: there is no queue for the account "b"; each job goes to the queue named after its account, and the queues are "a" and "c""#);
+    insta::assert_snapshot!(refused(&["--policy", "kai", "--queues", &orphan]), @r#"error: Queue "a", spec.parentQueue: there is no queue named "nobody"."#);
+    insta::assert_snapshot!(refused(&["--policy", "kai", "--team", "a=4,a=2"]), @r#"error: invalid value "a=4,a=2" for --team: two teams are named "a""#);
+    insta::assert_snapshot!(refused(&["--policy", "kai", "--team", "a=many"]), @r#"error: invalid value "a=many" for --team: team 1 needs a name, and its quota and borrowing limit must be whole numbers of GPUs, as in research=64+16"#);
 }
 
 #[test]
@@ -162,11 +156,8 @@ fn compare_sweep_and_what_if_agree_on_each_team() {
 
     let question = ["compare", "--policies", "kai", "--seeds", "0", "--what-if", "reclaim=off"];
     let answer = figures(&[&question[..], &setup[..]].concat());
-    assert_eq!(answer["headline"], "Without reclaim, a waits 0 s instead of 30 min.");
-    assert_eq!(
-        answer["detail"],
-        "Meanwhile, b waits 1.5 h instead of 0 s. It avoids 1 preemption and saves 2 GPU-hours."
-    );
+    insta::assert_snapshot!(answer["headline"].as_str().unwrap(), @"Without reclaim, a waits 0 s instead of 30 min.");
+    insta::assert_snapshot!(answer["detail"].as_str().unwrap(), @"Meanwhile, b waits 1.5 h instead of 0 s. It avoids 1 preemption and saves 2 GPU-hours.");
 }
 
 #[test]

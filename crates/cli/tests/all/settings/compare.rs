@@ -6,6 +6,7 @@ use switchyard_controls::intent::{CompareIntent, FleetChoice};
 use switchyard_inputs::input_file::InputFile;
 
 use super::*;
+use crate::common::sentences_with;
 use crate::compare_page::Saved;
 
 const TRACE: &str = "trace.csv";
@@ -107,24 +108,23 @@ fn differences(folder: &Folder, setting: &Setting, has_trace: bool, mut given: A
 }
 
 /// The sample's replay is exact, however many parts it is compared in.
-fn differences_in_fit() -> Option<String> {
+fn assert_sample_fits() {
     let read = |name| {
         fs::read_to_string(format!("{}/../../traces/sample/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
     };
     let import = opened(&[("jobs.txt", &read("jobs.txt")), ("slurm.conf", &read("slurm.conf"))]);
     let source = import.source(FleetChoice::Described, 0).unwrap();
     let saved = Saved::of("compare-fit", &source, &[CompareIntent::Workloads(30), CompareIntent::Run]);
-    assert!(saved.shell("").contains("The waits match"));
-    let headline = &saved.finished.results.headline;
-    (!headline.contains("Switchyard generated this sample"))
-        .then(|| format!("the fit of 30 parts in the page: {headline}"))
+    insta::assert_snapshot!(sentences_with(&saved.shell(""), "waits match"), @"Recorded and replayed waits under slurm-conf The waits match because Switchyard generated this sample.");
+    insta::assert_snapshot!(sentences_with(&saved.finished.results.headline, "sample"), @"Switchyard generated this sample, so it can't show how accurate a replay is.");
 }
 
 #[test]
 fn every_setting_compares_equally_in_the_command_the_library_and_the_page() {
     let folder = Folder::new("compare");
     fs::write(folder.0.join(TRACE), trace()).unwrap();
-    let mut found = Vec::from_iter(differences_in_fit());
+    assert_sample_fits();
+    let mut found = Vec::new();
     for setting in Setting::all() {
         let mut given = with_example(setting);
         if setting.key == "team" {
