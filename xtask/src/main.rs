@@ -30,6 +30,7 @@ mod tidy;
 mod tools;
 #[cfg(test)]
 mod workspace_tests;
+mod wrapper;
 
 use std::process::ExitCode;
 
@@ -37,7 +38,7 @@ use args::{Xtask, XtaskCmd as Task};
 use problem::Outcome;
 
 fn main() -> ExitCode {
-    if let Some(code) = test::wrapper::run_rustc() {
+    if let Some(code) = wrapper::run_rustc() {
         return code;
     }
     let arguments: Vec<String> = std::env::args().skip(1).collect();

@@ -8,7 +8,6 @@ mod prerequisites;
 mod results;
 mod schedule;
 mod site;
-pub(crate) mod wrapper;
 
 use std::thread;
 use std::time::Instant;

@@ -6,10 +6,10 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
-use super::{Plan, Tier, wrapper};
-use crate::paths;
+use super::{Plan, Tier};
 use crate::problem::Outcome;
 use crate::run::{cargo, for_check, run, spawn, step, wait};
+use crate::{paths, wrapper};
 
 /// Includes the Python package's native module.
 pub(super) const EXTENSION: &str = "--features=switchyard-python/extension";

@@ -12,7 +12,7 @@ use crate::problem::{Outcome, Problem};
 const MARKER: &str = "SWITCHYARD_WRAP_RUSTC";
 
 /// Makes this Cargo command compile the workspace's crates through xtask.
-pub(super) fn enable(cargo: &mut Command) -> Outcome {
+pub(crate) fn enable(cargo: &mut Command) -> Outcome {
     let xtask =
         env::current_exe().map_err(|error| Problem::new(format!("Failed to find xtask: {error}.")))?;
     cargo.env("RUSTC_WORKSPACE_WRAPPER", xtask).env(MARKER, "1");
