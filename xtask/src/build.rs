@@ -7,7 +7,7 @@ use crate::page::{self, App};
 use crate::problem::Outcome;
 use crate::progress::{Event, Progress, compile, compile_reporting};
 use crate::run::{Background, cargo, command, low_priority, run, step, wasm_cargo};
-use crate::{paths, tools};
+use crate::{paths, tools, wrapper};
 
 const BINDGEN_BUILD: [&str; 6] =
     ["build", "--locked", "--package", "switchyard-bindgen", "--profile", "tool"];
@@ -18,7 +18,7 @@ const HERO: (&str, &str) = ("switchyard_hero.wasm", "hero");
 
 /// Builds the site, and returns its folder.
 pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
-    compile_with_bindgen(&mut app_build(release), &|_| {})?;
+    compile_with_bindgen(&mut app_build(release)?, &|_| {})?;
     let app = bind_app(release)?;
     step("Assembling the site", || {
         page::assemble(&paths::root(), &app, &paths::site())?;
@@ -31,7 +31,7 @@ pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
 /// Compiles only what the first screen needs. [`worker_modules`] compiles the rest.
 pub(crate) fn compile_page(release: bool, report: &dyn Fn(Event)) -> Outcome {
     // All packages stay selected, so the crates that they share get the same features in both builds.
-    compile_with_bindgen(app_build(release).arg("--bins"), report)
+    compile_with_bindgen(app_build(release)?.arg("--bins"), report)
 }
 
 fn compile_with_bindgen(app: &mut Command, report: &dyn Fn(Event)) -> Outcome {
@@ -58,13 +58,13 @@ pub(crate) fn bind_app(release: bool) -> Outcome<App> {
 
 /// Builds the engine module, and writes `full.js` and `full_bg.wasm` to `folder`.
 pub(crate) fn engine_module(release: bool, folder: &Path) -> Outcome {
-    compile(&mut app_build(release))?;
+    compile(&mut app_build(release)?)?;
     bind_library(release, ENGINE, folder)
 }
 
 /// Builds the engine module and the hero's into `folder`.
 pub(crate) fn worker_modules(release: bool, folder: &Path) -> Outcome {
-    compile(&mut app_build(release))?;
+    compile(&mut app_build(release)?)?;
     bind_workers(release, folder)
 }
 
@@ -85,8 +85,8 @@ const fn profile(release: bool) -> &'static str {
 }
 
 /// The cargo command that compiles the app, the engine module and the hero. In one command, they share every crate.
-pub(crate) fn app_build(release: bool) -> Command {
-    wasm_cargo(&[
+pub(crate) fn app_build(release: bool) -> Outcome<Command> {
+    let mut build = wasm_cargo(&[
         "build",
         "--locked",
         "--package",
@@ -99,7 +99,11 @@ pub(crate) fn app_build(release: bool) -> Command {
         "switchyard-js/readers",
         "--profile",
         profile(release),
-    ])
+    ]);
+    if release {
+        wrapper::enable(&mut build)?;
+    }
+    Ok(build)
 }
 
 /// Compiles `xtask/bindgen`.

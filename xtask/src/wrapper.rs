@@ -1,6 +1,4 @@
-//! Wraps rustc, so that test code is compiled unoptimized while the libraries that it calls are optimized.
-//!
-//! A Cargo profile has one level for a whole package, and most tests take far longer to optimize than to run.
+//! Wraps rustc, to give single targets the options that a Cargo profile can only give to whole packages.
 
 use std::env;
 use std::ffi::OsString;
@@ -32,10 +30,14 @@ pub(crate) fn run_rustc() -> Option<ExitCode> {
     Some(ExitCode::FAILURE)
 }
 
-/// Of several levels, rustc uses the last.
 fn adjust(mut arguments: Vec<OsString>) -> Vec<OsString> {
-    if arguments.iter().any(|argument| argument == "--test") {
+    if arguments.contains(&"--test".into()) {
+        // Most tests take far longer to optimize than to run. Of several levels, rustc uses the last.
         arguments.push("-Copt-level=0".into());
+    } else if arguments.contains(&"lto=fat".into()) {
+        // Even at level "z", link-time optimization inlines freely into the crates that were compiled for speed. This is
+        // LLVM's threshold for that level.
+        arguments.push("-Cllvm-args=-inline-threshold=5".into());
     }
     arguments
 }
@@ -44,9 +46,18 @@ fn adjust(mut arguments: Vec<OsString>) -> Vec<OsString> {
 mod tests {
     use super::*;
 
+    fn adjusted(line: &str) -> Vec<OsString> {
+        adjust(line.split(' ').map(Into::into).collect())
+    }
+
+    #[test]
+    fn only_link_time_optimization_inlines_less() {
+        assert_eq!(adjusted("-C lto=off"), ["-C", "lto=off"]);
+        assert_eq!(adjusted("-C lto=fat"), ["-C", "lto=fat", "-Cllvm-args=-inline-threshold=5"]);
+    }
+
     #[test]
     fn only_tests_lose_their_optimization() {
-        let adjusted = |line: &str| adjust(line.split(' ').map(Into::into).collect());
         assert_eq!(adjusted("lib.rs -Copt-level=s"), ["lib.rs", "-Copt-level=s"]);
         assert_eq!(adjusted("--test -Copt-level=s"), ["--test", "-Copt-level=s", "-Copt-level=0"]);
     }

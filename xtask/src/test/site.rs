@@ -13,7 +13,7 @@ pub(super) fn compile(release: bool) -> Outcome {
     step("Compiling the WebAssembly modules", || {
         let engine = engine::start_build(release)?;
         // Without the progress lines of `build`, which would bury the output of the other steps.
-        let app = || run(build::app_build(release).arg("--quiet"));
+        let app = || run(build::app_build(release)?.arg("--quiet"));
         // In a shared profile, the engine goes first, because it ends with the module that the app's build needs too.
         if release { app().and(engine.finish()) } else { engine.finish().and_then(|()| app()) }
     })?;
