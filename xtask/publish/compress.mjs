@@ -2,7 +2,8 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants } from 'node:zlib';
+import { gzip } from 'libdeflate';
 import { sha256 } from './files.mjs';
 
 export const BEST_QUALITY = 11;
@@ -25,7 +26,8 @@ export class Compressor {
 
   /** @param {Buffer} bytes */
   gzip(bytes) {
-    return this.#cached(`${sha256(bytes)}.${this.gzipLevel}.gz`, () => gzipSync(bytes, { level: this.gzipLevel }));
+    // At its best level, libdeflate makes the modules 4% smaller than zlib does.
+    return this.#cached(`${sha256(bytes)}.libdeflate${this.gzipLevel}.gz`, () => Buffer.from(gzip(bytes, this.gzipLevel)));
   }
 
   /** @param {Buffer} bytes @param {number} quality */

@@ -31,7 +31,7 @@ async function main() {
   if (positionals.length !== 2 || !(quality >= 0 && quality <= BEST_QUALITY)) throw new Error(`Usage: ${USAGE}`);
   if (existsSync(folder)) throw new Error(`${folder} already exists. Remove it, or choose a new folder.`);
   const address = values.url === undefined ? undefined : new URL(values.url.replace(/\/?$/, '/'));
-  const compressor = new Compressor(resolve(CHECKOUT, process.env.CARGO_TARGET_DIR ?? 'target', 'compressed'), values.quick ? 4 : 9);
+  const compressor = new Compressor(resolve(CHECKOUT, process.env.CARGO_TARGET_DIR ?? 'target', 'compressed'), values.quick ? 4 : 12);
 
   const { files, problems, firstVisit, version } = await publishedPage(site, compressor, address);
   for (const [name, bytes] of files) if (/^engine\/.*\.wasm$/.test(name)) files.set(name, withoutNames(bytes));
