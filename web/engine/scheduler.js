@@ -79,8 +79,8 @@ export function adapt(given, exceptions, repeats) {
 
 /** @param {string} name @param {unknown} value */
 function number(name, value) {
-  if (typeof value !== 'number') throw new TypeError(`${name} must return a number, but returned ${String(value)}`);
-  return value;
+  if (typeof value === 'number') return value;
+  throw new TypeError(`${name} must return a number, but returned ${typeof value === 'string' ? JSON.stringify(value) : String(value)}`);
 }
 
 /** @param {unknown} priority */
