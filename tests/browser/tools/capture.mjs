@@ -70,7 +70,7 @@ const PICTURES = {
     await visited.untilNote(/NVSwitches/);
   },
   'traffic.png': async (visited) => {
-    await visited.act({ do: { inject: { fault: 'nic_slow', node: 'n5', nic: 5 } } });
+    await visited.act({ do: { inject: { fault: 'nic_slow', node: 'n12', nic: 5 } } });
     await visited.press('Show traffic');
     await visited.untilNote(/Bottleneck/);
   },
