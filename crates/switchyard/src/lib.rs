@@ -81,5 +81,5 @@ pub use switchyard_scheduler::{ClusterView, CustomError, CustomScheduler, Hooks,
 pub use table::Table;
 pub use what_if::WhatIf;
 
-/// The version of this build with its commit, as in `0.7.0+1a2b3c4`.
+/// The version of this build with its commit, as in `0.8.0+1a2b3c4`.
 pub const VERSION: &str = switchyard_engine::VERSION;

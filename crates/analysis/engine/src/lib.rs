@@ -52,5 +52,5 @@ pub use request::RunRequest;
 pub use resolve::ResolvedRun;
 pub use switchyard_inputs::Error;
 
-/// The version of this build with its commit, as in `0.7.0+1a2b3c4`. The commit is left out if it isn't known.
+/// The version of this build with its commit, as in `0.8.0+1a2b3c4`. The commit is left out if it isn't known.
 pub const VERSION: &str = env!("SWITCHYARD_VERSION");
