@@ -1,7 +1,7 @@
 //! Runs the scheduler's cycles, and turns its bindings and evictions into starts and preemptions of whole jobs.
 
 use switchyard_model::{JobId, NodeId, NodeShare, PreemptMode, SimTime};
-use switchyard_queues::{Action, Binding, Cause, Decision, Job, PodKey};
+use switchyard_queues::{Action, Binding, Cause, Decision, Job, Kind, PodKey};
 
 use super::{CYCLE_PERIOD, State, dump, jobs};
 use crate::pass::Pass;
@@ -16,6 +16,10 @@ impl State {
     /// Runs cycles until the scheduler has nothing more to do now, or has to wait for a running job to leave.
     pub(super) fn run_cycles(&mut self, pass: &mut Pass<'_>) {
         let now = pass.now;
+        if let Some(until) = self.waits_for_victims_until(pass) {
+            self.next_cycle = Some(until);
+            return;
+        }
         let mut wake = None;
         for _ in 0..SPARE_CYCLES + 8 * pass.cluster.waiting() {
             self.has_news = false;
@@ -32,6 +36,17 @@ impl State {
             }
         }
         self.next_cycle = wake.map(|at| if at > now { at } else { now + CYCLE_PERIOD });
+    }
+
+    /// A live cluster reports the ends of a cycle's victims milliseconds apart, but KAI runs only once per period, and so
+    /// sees them leave together. A cycle in between would hand out the first free GPUs, and then evict more jobs.
+    fn waits_for_victims_until(&self, pass: &Pass<'_>) -> Option<SimTime> {
+        if self.scheduler.kind() != Kind::Kai {
+            return None;
+        }
+        let ends = self.evicted.iter().filter_map(|&job| Some(pass.cluster.running_job(job)?.expected_end));
+        let last_due = ends.filter(|&end| end <= pass.now).max()?;
+        Some(last_due + CYCLE_PERIOD).filter(|&until| until > pass.now)
     }
 
     /// Applies the scheduler's bindings and evictions. Returns whether an eviction was refused because it would continue a loop.

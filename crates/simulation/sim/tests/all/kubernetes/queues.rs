@@ -1,5 +1,6 @@
 //! Kueue, Volcano and KAI in the world: the log holds their admissions and evictions, and the schedule is that of a replay.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_model::{JobId, SimDuration, SimTime};
@@ -155,6 +156,18 @@ fn replay_and_the_world_agree() {
         assert_eq!(starts, expected, "{name}");
         assert!(world.is_done() && world.violations().is_empty(), "{name}");
     }
+}
+
+#[test]
+fn kai_decides_nothing_until_all_victims_of_a_cycle_have_left() {
+    let small = r#"{"at": "10 s", "account": "genomics", "nodes": 1, "gpus": 1, "cpus": 1, "runs": "1 h", "limit": "2 h"},"#;
+    let large = r#"{"at": "30 s", "account": "climate", "nodes": 1, "runs": "1 h", "limit": "2 h"}"#;
+    let mut world = world_of(&scenario("kai", &TEAMS.replace("false", "true"), &(small.repeat(16) + large)));
+    run_to(&mut world, 40);
+    assert_eq!(running(&world).len(), 8 + 1);
+    let times = world.queue_decisions().iter().map(|(at, _)| *at).filter(|at| *at > SimTime::from_secs(30));
+    // One cycle evicts eight jobs, and the next one starts the large job.
+    assert_eq!(times.collect::<BTreeSet<_>>().len(), 2);
 }
 
 const LIMITED: &str =
