@@ -1,6 +1,6 @@
 //! Names the field of a pod that rules out every node, for the explanations of all three schedulers.
 
-use switchyard_kube::{Effect, Operator, PodSpec, Requirement, Taint, Toleration};
+use switchyard_kube::{Effect, NODE_NAME, Operator, PodSpec, Requirement, Taint, Toleration};
 
 use crate::cluster::{Cluster, NodeFilter, NodeState};
 use crate::words::{cpus, gpus, memory, named};
@@ -24,6 +24,15 @@ impl Cluster {
         let mut probe = PodSpec { node_selector: pod.node_selector.clone(), ..PodSpec::default() };
         probe.tolerations.push(Toleration { key: None, value: None, effect: None });
         if rules_out_the_rest(&|state| probe.accepts(0, &state.node)).is_some() {
+            let is_missing = |rule: &&Requirement| {
+                *rule.key == *NODE_NAME && !self.nodes.iter().any(|state| rule.holds(Some(&state.node.name)))
+            };
+            if let Some(rule) = pod.node_selector.0.iter().find(is_missing) {
+                return Some(format!(
+                    "There is no node {}, which its nodeName requires.",
+                    rule.values.join(", ")
+                ));
+            }
             let rules: Vec<String> = pod.node_selector.0.iter().map(describe).collect();
             return Some(format!("No node has the labels in its nodeSelector ({}).", rules.join(", ")));
         }

@@ -32,7 +32,7 @@ impl Kueue {
                     if let Some(why) =
                         sets.iter().find_map(|set| self.why_no_node(job, &plan.flavors, set.first, cluster))
                     {
-                        let text = || about(job.title(), "would get quota, but no node.");
+                        let text = || about(job.title(), "would get quota, but no node can run it.");
                         plan.notes.add(StepKind::NoRoom, job.id, &|| (text(), why.clone()));
                     }
                 }

@@ -381,6 +381,7 @@ impl Problem {
                 };
                 let subject = match subject {
                     Subject::Affinity => "Its node affinity",
+                    Subject::NodeSelector if **key == *NODE_NAME => "Its nodeName",
                     Subject::NodeSelector => "Its nodeSelector",
                     Subject::Volume(claim) => &format!("The volume of its PersistentVolumeClaim {claim}"),
                 };
