@@ -221,7 +221,9 @@ fn sabotage(rules: &[Sabotage], args: &CheckArgs, threads: usize) -> Result<Exit
 fn row(noticed: &Noticed) -> String {
     let Noticed { rule, with, invariant, seeds, interventions } = noticed;
     let outcome = match (seeds, interventions) {
-        (Some(seeds), Some(interventions)) => format!("{seeds:>6} seeds {interventions:>3} interventions"),
+        (Some(seeds), Some(interventions)) => {
+            format!("{:>12} {:>17}", counted(seeds, "seed"), counted(interventions, "intervention"))
+        }
         _ => "undetected".to_owned(),
     };
     let with = with.map_or(String::new(), |with| format!("  ({with} is also disabled)"));

@@ -150,7 +150,7 @@ fn errors_suggest_a_fix() {
     insta::assert_snapshot!(bad, @r#"error: bad-pods.csv, line 4, field 5 (gpu_milli): expected thousandths of a GPU, from 1 to 1000 (or 0 for a pod without GPUs), found "5000""#);
     let cpu_only = file("cpu-only.csv", "name,cpu_milli,memory_mib,num_gpu,gpu_milli\np,1,1,0,0\n");
     let none = said(&[&cpu_only, "--nodes", &nodes, "--policy", "fgd", "--demand", "1.3"], 2);
-    insta::assert_snapshot!(none, @"error: none of the 1 pods requests a GPU, so GPU demand can't be increased");
+    insta::assert_snapshot!(none, @"error: no pod requests a GPU, so GPU demand can't be increased");
     let unwritable =
         said(&[&pods, "--nodes", &nodes, "--policy", "fgd", "--placements", "no-such-folder/p.csv"], 4);
     assert!(unwritable.contains("can't write no-such-folder/p.csv"), "{unwritable}");

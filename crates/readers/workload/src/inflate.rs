@@ -9,11 +9,8 @@ use thiserror::Error;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum InflateError {
     /// No pod requests a GPU, so no number of them reaches the demand.
-    #[error("none of the {pods} pods requests a GPU, so GPU demand can't be increased")]
-    NoGpuPods {
-        /// The number of pods.
-        pods: u64,
-    },
+    #[error("no pod requests a GPU, so GPU demand can't be increased")]
+    NoGpuPods,
     /// The cluster has no GPUs.
     #[error("the nodes have no GPUs, so GPU demand can't be set")]
     NoGpus,
@@ -52,7 +49,7 @@ pub fn inflate(
     }
     let asked: u64 = pods.iter().map(PodRecord::total_gpu_milli).sum();
     if asked == 0 {
-        return Err(InflateError::NoGpuPods { pods: pods.len() as u64 });
+        return Err(InflateError::NoGpuPods);
     }
     let target = (demand * capacity_gpu_milli as f64) as u64;
     let chance = stream(seed, "pods inflate");

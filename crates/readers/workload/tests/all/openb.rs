@@ -209,7 +209,7 @@ fn pods_are_drawn_until_the_demand_is_reached_and_not_exceeded() {
 fn unreachable_demands_are_errors() {
     let cpu_only = [PodRecord::cpu_only("p", 1000)];
     let error = inflate(&cpu_only, 1000, 1.3, 1).unwrap_err();
-    assert_eq!(error, InflateError::NoGpuPods { pods: 1 });
+    assert_eq!(error, InflateError::NoGpuPods);
     assert_eq!(inflate(&some_pods(), 0, 1.3, 1), Err(InflateError::NoGpus));
     for demand in [0.0, -1.0, f64::NAN, f64::INFINITY, 101.0] {
         let error = inflate(&some_pods(), 1000, demand, 1).unwrap_err();
