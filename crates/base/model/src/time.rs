@@ -157,7 +157,8 @@ impl fmt::Display for SimDuration {
         let secs = self.0 / MICROS_PER_SEC;
         let (days, hours, mins) = (secs / 86_400, secs / 3_600 % 24, secs / 60 % 60);
         match self.0 {
-            0..1_000 => write!(f, "{} µs", self.0),
+            0 => f.write_str("0 s"),
+            1..1_000 => write!(f, "{} µs", self.0),
             1_000..1_000_000 => write!(f, "{} ms", self.0 / 1_000),
             _ if secs < 60 && self.0 % MICROS_PER_SEC >= 100_000 => {
                 write!(f, "{}.{} s", secs, self.0 / 100_000 % 10)
@@ -201,6 +202,7 @@ mod tests {
     #[test]
     fn durations_are_human_readable() {
         let said = |micros| SimDuration::from_micros(micros).to_string();
+        assert_eq!(said(0), "0 s");
         assert_eq!(said(7), "7 µs");
         assert_eq!(said(850_000), "850 ms");
         assert_eq!(said(12_500_000), "12.5 s");
