@@ -106,7 +106,7 @@ fn the_script_for_slurm_does_what_a_local_run_does() {
     std::fs::write(folder.join("sweep.sh"), said.out).unwrap();
     for task in ["1", "2", "3"] {
         let mut bash = Command::new("bash");
-        bash.arg("sweep.sh").current_dir(&folder).env("SLURM_ARRAY_TASK_ID", task);
+        bash.arg("sweep.sh").current_dir(&folder).env("SLURM_ARRAY_TASK_ID", task).env_remove("SWITCHYARD");
         assert!(bash.status().unwrap().success());
     }
     let shards: Vec<String> = (1..=3)
