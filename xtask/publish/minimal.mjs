@@ -1,6 +1,6 @@
 // The minimal folder: what a site needs to show the app and every kind of embed, with one copy of each file.
 
-import { gzipSync } from 'node:zlib';
+import { gzip } from 'libdeflate';
 import { addOfflineList } from './offline.mjs';
 
 /** @import { Files } from './files.mjs' */
@@ -26,7 +26,7 @@ export function minimalFolder(published) {
   const [figures, loader] = [files.get(FIGURES), files.get('engine/load.js')];
   if (figures && loader) {
     files.delete(FIGURES);
-    files.set(`${FIGURES}.gz`, published.get(`${FIGURES}.gz`) ?? gzipSync(figures, { level: 9 }));
+    files.set(`${FIGURES}.gz`, Buffer.from(gzip(figures, 9)));
     // The app's workers run the same module as `full`, so figures of a link use that copy.
     const full = `../${page.match(/data-engine-module="(.*?)"/)?.[1]}`;
     files.set('engine/load.js', Buffer.from(String(loader).replace('figures_bg.wasm', '$&.gz').replace('./full_bg.wasm', full)));
