@@ -1,6 +1,6 @@
 //! The fields, labels and annotations of Kueue, Volcano and KAI that are modeled or known to be harmless.
 //!
-//! Any other one that touches a job is named in that job's headline. The manual's list is generated from [`KNOWN_SETTINGS`].
+//! Any other one that touches a job is named in that job's headline. [`KNOWN_SETTINGS`] has the list.
 //!
 //! # What is checked
 //!
