@@ -1,6 +1,6 @@
-//! The text of `help` and `COMMAND --help`, which the manual also uses.
+//! The text of `help` and `COMMAND --help`.
 
-use super::commands::{PROGRAMS, Program};
+use super::commands::Program;
 use super::context::Context;
 use super::options::Options;
 use super::table::push_line;
@@ -8,10 +8,10 @@ use super::{Printed, refuse};
 
 /// A command of the terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Tool {
+pub(super) struct Tool {
     /// The command's usage line.
-    pub usage: &'static str,
-    pub about: &'static str,
+    usage: &'static str,
+    about: &'static str,
 }
 
 const fn tool(usage: &'static str, about: &'static str) -> Tool {
@@ -19,7 +19,7 @@ const fn tool(usage: &'static str, about: &'static str) -> Tool {
 }
 
 /// All commands, in the order of `help`.
-pub const TOOLS: [Tool; 57] = [
+pub(super) const TOOLS: [Tool; 57] = [
     tool(
         "sinfo [-N] [-l] [-s] [-R] [-o FORMAT]",
         "List nodes by partition and state (-R shows drain reasons)",
@@ -117,12 +117,6 @@ pub const TOOLS: [Tool; 57] = [
     tool("clear", "Clear the terminal"),
     tool("help [COMMAND]", "Show this list, or a command's options and fields"),
 ];
-
-/// Each command that has options, with its list of options.
-pub fn options_of_commands() -> impl Iterator<Item = (&'static str, Vec<&'static str>)> {
-    let with_options = PROGRAMS.iter().filter(|program| !program.options.is_empty());
-    with_options.map(|program| (program.name, program.options.split(", ").collect()))
-}
 
 fn usages(name: Option<&str>) -> String {
     let tools = TOOLS.iter().filter(|tool| {

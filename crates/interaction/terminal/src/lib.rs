@@ -8,8 +8,7 @@
 //! Add its module to this file, and list it in `crates/interaction/terminal/src/commands.rs`, `crates/interaction/terminal/src/help.rs` and
 //! `crates/interaction/terminal/src/complete.rs`. A `kubectl` subcommand is dispatched in `crates/interaction/terminal/src/kubectl/mod.rs`
 //! instead of `commands.rs`, and a command that runs over `ssh` in `crates/interaction/terminal/src/remote/mod.rs`. To let agents
-//! use it in incidents, list it in `crates/cli/src/incident/guard.rs` and `crates/cli/src/incident/tools.rs`. Then
-//! regenerate the manual's tables.
+//! use it in incidents, list it in `crates/cli/src/incident/guard.rs` and `crates/cli/src/incident/tools.rs`.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 pub mod checks;
@@ -57,7 +56,6 @@ use switchyard_sim::World;
 
 use context::Context;
 
-pub use help::{TOOLS, Tool, options_of_commands};
 pub use hostlist::hostlist;
 pub use session::{PROMPT, Session, TerminalView, explain_terms};
 

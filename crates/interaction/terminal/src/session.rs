@@ -276,7 +276,7 @@ mod tests {
             assert!(session.changes() > changes, "the tab must be redrawn");
             let said = |line| crate::answer(&world, line).text;
             assert!(session.view().suggestions[0].starts_with(first) && said("help").starts_with(first));
-            assert_eq!(said("help").lines().count(), crate::TOOLS.len());
+            assert_eq!(said("help").lines().count(), crate::help::TOOLS.len());
             for line in session.view().suggestions.iter().filter(|line| **line != "help") {
                 assert_eq!(line.starts_with("kubectl"), policy == "kubernetes");
                 assert!(said(line).lines().count() > 1 && !said(line).contains("support"), "{line}");
