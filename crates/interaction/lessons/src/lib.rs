@@ -21,6 +21,10 @@
 //! in `traces/labs/glossary.json`, and `UPDATE_DOCS=1 cargo test -p switchyard-lessons glossary` copies them to the
 //! manual. Add an incident to `crates/simulation/incident/incidents/`, and to the `index.json` there. Update the counts in
 //! `README.md`, and for an incident, those in `docs/teach/incidents.md` and `docs/teach/agents.md`.
+//!
+//! To change a lab's steps, add an edition such as `backfill.2.json`, and list it in `traces/labs/index.json` and
+//! `crates/interaction/lessons/src/lab/edition.rs`. After you add a lab or change more than its wording, a test tells you
+//! which fingerprint to add to `crates/interaction/classroom/src/built_in_labs.txt`.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 pub mod incident;
