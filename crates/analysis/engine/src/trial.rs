@@ -166,7 +166,7 @@ pub struct MainMetrics {
     gpu_utilisation: Option<f64>,
     /// From the first submission to the last end.
     makespan_s: f64,
-    /// These and related metrics under their IDs:
+    /// The main metrics, under their IDs:
     #[serde(flatten)]
     #[cfg_attr(feature = "schemars", schemars(!flatten, rename = "*by_id", with = "serde_json::Value"))]
     by_id: BTreeMap<Metric, f64>,

@@ -1,4 +1,4 @@
-//! A comparison as one JSON object; docs/reference/metrics.md describes it.
+//! A comparison as one JSON object; docs/output.schema.json describes it.
 
 use std::collections::BTreeMap;
 

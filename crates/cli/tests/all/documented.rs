@@ -1,4 +1,4 @@
-//! docs/reference/metrics.md lists the fields of each JSON object: one may be added there and here, none may go.
+//! docs/output.schema.json lists the fields of each JSON object: one may be added there and here, none may go.
 
 use crate::common::figures;
 use serde_json::Value;
@@ -23,15 +23,17 @@ fn keys(value: &Value, all: &mut Vec<String>) {
 }
 
 fn documented(title: &str, page: &Value, least: usize) {
-    let docs =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/metrics.md"))
-            .unwrap();
-    let (_, part) = docs.split_once(title).unwrap();
-    let part = part.split("\n## ").next().unwrap();
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/output.schema.json");
+    let schema: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+    let mut part = schema["definitions"][title].to_string();
+    if title == "compare" {
+        // Each of its runs has the metrics of a replay.
+        part += &schema["definitions"]["replay"].to_string();
+    }
     let mut all = Vec::new();
     keys(page, &mut all);
     for key in &all {
-        assert!(part.contains(&format!("`{key}`")), "{title}: {key}");
+        assert!(part.split(['`', '"']).any(|quoted| quoted == key), "{title}: {key}");
     }
     all.sort_unstable();
     all.dedup();
@@ -43,7 +45,7 @@ fn replay_json_is_documented() {
     let args = [&["replay"], &LAB[..], &["--nodes", "12", "--cpus", "8", "--metrics"]].concat();
     let page = figures(&args);
     assert!(page["never_started"].as_u64() > Some(0), "or their fields are not looked at");
-    documented("## `replay`", &page, 32);
+    documented("replay", &page, 32);
     let Some(figure) = page["metrics"]["wait_mean"].as_object() else { panic!("{page}") };
     assert_eq!(figure.keys().collect::<Vec<_>>(), ["formula", "source", "unit", "value"]);
 }
@@ -52,5 +54,11 @@ fn replay_json_is_documented() {
 fn explain_json_is_documented() {
     let waiting = figures(&[&["explain", "100"], &LAB[..], &["--at", "9000"]].concat());
     assert_eq!(waiting["state"], "waiting");
-    documented("## `explain`", &waiting, 28);
+    documented("explain", &waiting, 28);
+}
+
+#[test]
+fn compare_json_is_documented() {
+    let page = figures(&[&["compare"], &LAB[..2], &["--policies", "seed-lab-off,seed-lab-easy"]].concat());
+    documented("compare", &page, 38);
 }

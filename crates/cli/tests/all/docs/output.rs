@@ -1,4 +1,4 @@
-//! Compares `docs/output.schema.json`, from which the manual's tables are made, with what `--json` really prints.
+//! Compares the handwritten definitions of `docs/output.schema.json` with what `--json` really prints.
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -30,6 +30,9 @@ const OUTPUTS: &[(&str, &[(&str, &str)])] = &[
 /// Keys that only rare inputs produce.
 const RARE: [&str; 1] = ["what_if.with_inferred_limits"];
 
+/// Definitions that are generated from the structs, and checked in `documented.rs`.
+const GENERATED: [&str; 3] = ["replay", "explain", "compare"];
+
 fn output_of(arguments: &str) -> Value {
     let ran = Command::new(env!("CARGO_BIN_EXE_switchyard"))
         .args(arguments.split(' '))
@@ -56,8 +59,8 @@ fn the_schema_has_exactly_the_keys_that_are_printed() {
     }
     let schema: Value = serde_json::from_str(&text_of("docs/output.schema.json")).unwrap();
     let definitions = schema["definitions"].as_object().unwrap();
-    let described: BTreeSet<_> =
-        definitions.iter().flat_map(|(name, one)| keys(name, &one["properties"])).collect();
+    let written = definitions.iter().filter(|(name, _)| !GENERATED.contains(&name.as_str()));
+    let described: BTreeSet<_> = written.flat_map(|(name, one)| keys(name, &one["properties"])).collect();
     let missing: Vec<_> = printed.difference(&described).collect();
     let unseen: Vec<_> = described.difference(&printed).collect();
     assert!(printed == described, "the schema lacks {missing:?}, and no command printed {unseen:?}");
