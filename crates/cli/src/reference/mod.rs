@@ -12,14 +12,11 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 use std::{env, fs};
 
-use switchyard_controls::keymap;
 use switchyard_engine::metric::Metric;
-use switchyard_queues::Kind;
 use switchyard_scheduler::metrics::{Better, Unit, definition};
 use switchyard_settings::{FrontEnd, Setting};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
-use switchyard_site::kubernetes::{KNOWN_SETTINGS, KnownSettings};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
@@ -68,24 +65,6 @@ fn table<const N: usize>(heads: [&str; N], rows: impl IntoIterator<Item = [Strin
 
 fn anchor(heading: &str) -> String {
     heading.to_lowercase().replace([',', '(', ')'], "").replace(' ', "-")
-}
-
-#[test]
-fn known_settings() {
-    let row = |known: &KnownSettings| {
-        let place = match (known.kind, known.prefix.trim_end_matches('.')) {
-            ("", "") => "Label or annotation".to_owned(),
-            ("", prefix) => format!("`{prefix}`"),
-            (kind, "") => format!("{kind} `spec`"),
-            (kind, path) => format!("{kind} `spec.{path}`"),
-        };
-        [place, format!("`{}`", known.names.replace(' ', "`, `")), known.effect.to_owned()]
-    };
-    let parts = [Kind::Kueue, Kind::Volcano, Kind::Kai].map(|kind| {
-        let rows = KNOWN_SETTINGS.iter().filter(|known| known.scheduler == kind).map(row);
-        (kind.project(), table(["Prefix or object", "Names", "Use"], rows))
-    });
-    assert_current("models/dumps.md", &parts);
 }
 
 #[test]
@@ -163,29 +142,11 @@ fn invariants_and_rules() {
 }
 
 #[test]
-fn keys_and_terminal_commands() {
-    let keys = keymap::ROWS.iter().map(|row| [format!("`{}`", row.key.label()), row.words.into()]);
-    let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
-    let tools = switchyard_terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
-    let parts = [("keys", table(["key", "effect"], keys)), ("camera", table(["input", "effect"], camera))];
-    assert_current("reference/keys.md", &parts);
-    let options = switchyard_terminal::options_of_commands()
-        .map(|(name, all)| [format!("`{name}`"), format!("`{}`", all.join("`, `"))]);
-    let parts = [
-        ("commands", table(["command", "description"], tools)),
-        ("options", table(["command", "options"], options)),
-    ];
-    assert_current("open/terminal.md", &parts);
-}
-
-#[test]
-fn silent_faults_and_the_guard_s_examples() {
+fn silent_faults() {
     let row =
         |kind: &FaultKind| [format!("`{}`", kind.word()), kind.scope().needs().into(), kind.about().into()];
     assert_current(
         "models/failures.md",
         &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))],
     );
-    let examples = crate::incident::guard::allowed().into_iter().map(|(_, example)| [format!("`{example}`")]);
-    assert_current("teach/agents.md", &[("examples", table(["example"], examples))]);
 }

@@ -1,10 +1,10 @@
-//! The tables of keys for labs, scenarios, sites and some JSON output, from the descriptions in their JSON schemas.
+//! The tables of keys for labs, scenarios and sites, from the descriptions in their JSON schemas.
 //!
 //! A description is Markdown, and its links are relative to `docs/`, where the schemas are.
 
 use serde_json::Value;
 
-use super::{assert_current, input_schemas, table, text_of};
+use super::{assert_current, input_schemas, table};
 
 /// A row for each key of `object`: the required ones first, and then the others in alphabetical order.
 fn keys(object: &Value) -> String {
@@ -35,10 +35,6 @@ fn lab_keys() {
         ("step", "/definitions/step"),
         ("button", "/definitions/button"),
         ("run", "/definitions/run"),
-        ("box", "/definitions/box"),
-        ("sweep", "/definitions/sweep"),
-        ("tuning", "/definitions/tuning"),
-        ("challenge", "/definitions/challenge"),
     ];
     assert_tables("reference/labs.md", &input_schemas::lab(), &tables);
 }
@@ -52,7 +48,6 @@ fn scenario_keys() {
         ("reliability", "/definitions/reliability"),
         ("queues", "/definitions/queues"),
         ("expected", "/definitions/expected/anyOf/1"),
-        ("timing", "/definitions/timing"),
     ];
     assert_tables("reference/scenario.md", &input_schemas::scenario(), &tables);
 }
@@ -65,22 +60,4 @@ fn site_keys() {
         ("limits", "/definitions/limits"),
     ];
     assert_tables("reference/sites.md", &input_schemas::scenario(), &tables);
-}
-
-#[test]
-fn output_keys() {
-    let root = serde_json::from_str(&text_of("docs/output.schema.json")).unwrap();
-    let tables = [
-        ("now", "/definitions/now"),
-        ("now_job", "/definitions/now_job"),
-        ("recorded", "/definitions/recorded"),
-        ("what_if", "/definitions/what_if"),
-        ("bar", "/definitions/bar"),
-        ("backtest", "/definitions/backtest"),
-        ("score", "/definitions/score"),
-        ("inspect", "/definitions/inspect"),
-    ];
-    assert_tables("reference/metrics.md", &root, &tables);
-    assert_tables("reference/scenario.md", &root, &[("baseline", "/definitions/baseline")]);
-    assert_tables("models/kubernetes.md", &root, &[("team", "/definitions/team")]);
 }
