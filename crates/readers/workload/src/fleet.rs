@@ -8,6 +8,8 @@
 //! - **Node counts and GPUs, without start times:** The same nodes, enough for 80% mean GPU utilization.
 //! - **GPUs without node counts:** 8-GPU nodes, enough for 80% mean GPU utilization.
 //!
+//! # Older scenarios
+//!
 //! A scenario of version 1 without a `fleet` uses simpler rules: it ignores `MaxNodes`
 //! next to `MaxProcs`, and doesn't size a trace with node counts for 80%.
 

@@ -29,9 +29,11 @@
 //!   which 95% of the jobs fit. A table in the standard names is refused instead.
 //! - A value with its own unit, such as `PT1H` or `01:00:00`, keeps it in any column.
 //!
-//! The report names each unit that it inferred. A column whose unit is in doubt is refused, and the error has a name
-//! for each reading, such as `runtime (s)` and `runtime (h)`. That happens if runtimes look like `1:30` or don't fit
-//! the table's times, and for these values:
+//! The report names each unit that it inferred. A column whose unit is in doubt is refused until you add the unit
+//! to its name, as in `runtime (s)` or `runtime (h)`. That happens if runtimes look like `1:30` or don't fit
+//! the table's times, or if values are implausible, such as a runtime over a year.
+//!
+//! # Implausible values
 //!
 //! | jobs | value |
 //! |---|---|
