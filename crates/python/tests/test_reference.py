@@ -12,6 +12,8 @@ from pathlib import Path
 PACKAGE = Path(__file__).parents[1] / "python/switchyard"
 PAGE = Path(__file__).parents[3] / "docs/reference/python.md"
 MARK = "<!-- generated: api -->"
+# The classes that a scheduler sees. The reference for scripts describes their members.
+VIEWS = {"ClusterView", "Job", "Node"}
 
 
 def parse(name):
@@ -77,6 +79,12 @@ def class_section(name, package, described_in):
     if "__init__" in found and "_native" not in (given := arguments(found["__init__"][0])):
         yield f"`{name}({given})`"
     yield markdown(name, docstring)
+    if name in VIEWS:
+        scripts = PAGE.with_name("scripts.md").read_text(encoding="utf-8")
+        for key in found:
+            assert key.startswith("_") or re.search(f"`{key}[`(]", scripts), f"describe {key}"
+        yield "Its members are [the same as in a script](scripts.md#what-a-script-sees)."
+        return
     own, shared = {}, {}
     for key, member in found.items():
         if key.startswith("_"):

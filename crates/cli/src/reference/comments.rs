@@ -75,13 +75,34 @@ fn column_names() {
     assert_current("reference/formats.md", &[("names", table(["Standard names", "Common names"], rows))]);
 }
 
+/// The library's types whose members another page describes, with that page and its section.
+const SHARED_TYPES: [(&[&str], &str, &str); 6] = [
+    (&["Job", "Idle", "Node", "ClusterView"], "scripts.md", "what-a-script-sees"),
+    (&["InputColumns", "JobRow"], "results.md", "jobs"),
+    (&["WhatIf"], "results.md", "what-if"),
+    (&["Comparison"], "results.md", "comparisons"),
+    (&["Forecast"], "results.md", "forecasts"),
+    (&["State"], "python.md", "state"),
+];
+
+/// Asserts that `page` names each member of the interface in `code`.
+fn assert_members(page: &str, code: &[&str]) {
+    let text = text_of(&format!("docs/reference/{page}"));
+    for line in code[1..].iter().map(|line| line.trim()).filter(|line| line.starts_with(char::is_alphabetic))
+    {
+        let member = line.trim_start_matches("readonly ").split([':', '?', '(']).next().unwrap();
+        let is_named = text.split('`').any(|quoted| quoted.split([':', '(']).next() == Some(member));
+        assert!(is_named, "describe {member} in docs/reference/{page}");
+    }
+}
+
 /// Gives each of the library's declarations a heading, and turns the comment above it into a paragraph.
 #[test]
 fn javascript_declarations() {
     const PATH: &str = "web/engine/api.d.ts";
     let source = text_of(PATH);
     let mut lines = source.lines().filter(|line| !line.is_empty() && !line.starts_with("//"));
-    let (mut functions, mut types) = (String::new(), String::new());
+    let (mut functions, mut types, mut shared) = (String::new(), String::new(), Vec::new());
     while let Some(comment) = lines.next() {
         let about = comment.strip_prefix("/** ").and_then(|rest| rest.strip_suffix(" */"));
         assert!(about.is_some(), "{PATH} needs a one-line comment above {comment}");
@@ -90,12 +111,21 @@ fn javascript_declarations() {
             code.extend(lines.by_ref().take_while(|line| *line != "}").chain(["}"]));
         }
         let words: Vec<_> = code[0].trim_start_matches("export ").split([' ', '(']).collect();
+        if let Some((_, page, section)) = SHARED_TYPES.iter().find(|(names, ..)| names.contains(&words[1])) {
+            assert_members(page, &code);
+            shared.push([format!("[`{}`]({page}#{section})", words[1]), about.unwrap().to_owned()]);
+            continue;
+        }
         let (part, call) = if words[0] == "function" { (&mut functions, "()") } else { (&mut types, "") };
         let (name, about, code) = (words[1], about.unwrap(), code.join("\n"));
         *part +=
             &format!("### `{name}{call}`\n\n{about}\n\n<!-- part of: {PATH} -->\n```ts\n{code}\n```\n\n");
     }
-    assert_current("reference/javascript.md", &[("functions", functions), ("types", types)]);
+    let shared = table(["Type", "Description"], shared);
+    assert_current(
+        "reference/javascript.md",
+        &[("functions", functions), ("types", types), ("shared", shared)],
+    );
 }
 
 #[test]
