@@ -81,9 +81,7 @@ pub use dump::{Dump, History, PastJob, PastPod, PastQueues};
 pub(crate) use dump::{Source, State};
 use groups::Assembly;
 pub(crate) use groups::Group;
-pub use groups::{
-    KNOWN_SETTINGS, KnownSettings, PastEviction, QueueState, QueuedJob, SUSPENDED, dump_command,
-};
+pub use groups::{PastEviction, QueueState, QueuedJob, SUSPENDED, dump_command};
 use inventory::Inventory;
 use object::Object;
 pub use object::{Caveat, ListedNode, ListedPod};

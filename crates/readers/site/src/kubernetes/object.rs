@@ -92,7 +92,7 @@ impl Caveat {
         self.cause == Cause::Ignored
     }
 
-    /// Whether it lists fields, labels or annotations that aren't in [`KNOWN_SETTINGS`](super::KNOWN_SETTINGS).
+    /// Whether it lists fields, labels or annotations that the forecast doesn't know.
     pub fn is_unknown_setting(&self) -> bool {
         self.cause == Cause::UnknownSetting
     }

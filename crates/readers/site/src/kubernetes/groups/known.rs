@@ -1,6 +1,6 @@
 //! The fields, labels and annotations of Kueue, Volcano and KAI that are modeled or known to be harmless.
 //!
-//! Any other one that touches a job is named in that job's headline. [`KNOWN_SETTINGS`] has the list.
+//! Any other one that touches a job is named in that job's headline.
 //!
 //! # What is checked
 //!
@@ -16,17 +16,15 @@ use switchyard_text::shown;
 
 /// Settings with a common purpose.
 #[derive(Clone, Copy, Debug)]
-pub struct KnownSettings {
+struct KnownSettings {
     /// The scheduler that they belong to.
-    pub scheduler: Kind,
+    scheduler: Kind,
     /// The kind of object whose `spec` has these fields; empty for labels and annotations.
-    pub kind: &'static str,
+    kind: &'static str,
     /// The prefix of the keys, or the path to the fields within `spec`.
-    pub prefix: &'static str,
+    prefix: &'static str,
     /// The names of the settings, separated by spaces.
-    pub names: &'static str,
-    /// What the forecast does with these settings.
-    pub effect: &'static str,
+    names: &'static str,
 }
 
 const fn row(
@@ -34,70 +32,65 @@ const fn row(
     kind: &'static str,
     prefix: &'static str,
     names: &'static str,
-    effect: &'static str,
 ) -> KnownSettings {
-    KnownSettings { scheduler, kind, prefix, names, effect }
+    KnownSettings { scheduler, kind, prefix, names }
 }
 
 const KUEUE: &str = "kueue.x-k8s.io/";
 const VOLCANO: &str = "volcano.sh/";
 const KAI: &str = "kai.scheduler/";
-const HARMLESS: &str = "No effect on when a job starts";
-const QUEUE: &str = "The queue's rules. The forecast warns about values that it doesn't model";
-const PARTS: &str =
-    "Modeled if a single slice or subgroup has all of the pods. Otherwise, the forecast warns about it";
 
-/// Everything that may touch a job without being named as unknown.
+/// Everything that may touch a job without being named as unknown. Each row's comment says what the forecast does with it.
 #[rustfmt::skip]
-pub const KNOWN_SETTINGS: &[KnownSettings] = &[
-    row(Kind::Kueue, "", KUEUE, "queue-name priority-class max-exec-time-seconds job-min-parallelism", "The job's queue, priority, deadline and minimum size"),
-    row(Kind::Kueue, "", KUEUE, "admission-gated-by", "Keeps the job out of its queue"),
-    row(Kind::Kueue, "", KUEUE, "podset-required-topology podset-preferred-topology podset-unconstrained-topology", "Its topology request, if they are on the pod template"),
-    row(Kind::Kueue, "", KUEUE, "podset-slice-required-topology podset-slice-size", PARTS),
-    row(Kind::Kueue, "", KUEUE, "workload podset role-hash pod-group-name pod-group-total-count pod-group-pod-index is-group-workload cluster-queue-name", "Which job and queue a pod belongs to"),
-    row(Kind::Kueue, "", KUEUE, "managed job-uid job-owner-gvk job-owner-name local-queue-name tas pod-group-pod-index-label pod-index-offset pod-group-serving pod-group-fast-admission pod-suspending-parent retriable-in-group job-completions-equal-parallelism component-workload-index stopping safe-to-forcefully-terminate safe-to-forcefully-delete trainjob-override-idx", HARMLESS),
-    row(Kind::Kueue, "Workload", "", "queueName priority active maximumExecutionTimeSeconds podSets", "The job's queue, priority, deadline and pods"),
-    row(Kind::Kueue, "Workload", "", "priorityClassName priorityClassSource priorityClassRef", "Already reflected in `priority`"),
-    row(Kind::Kueue, "Workload", "podSets.", "name count minCount template topologyRequest", "Its pods"),
-    row(Kind::Kueue, "Workload", "podSets.topologyRequest.", "required preferred unconstrained", "Its topology request"),
-    row(Kind::Kueue, "Workload", "podSets.topologyRequest.", "podSetSliceRequiredTopology podSetSliceSize", PARTS),
-    row(Kind::Kueue, "Workload", "podSets.topologyRequest.", "podIndexLabel subGroupIndexLabel subGroupCount", HARMLESS),
-    row(Kind::Kueue, "LocalQueue", "", "clusterQueue stopPolicy fairSharing", QUEUE),
-    row(Kind::Kueue, "ClusterQueue", "", "resourceGroups cohort cohortName queueingStrategy namespaceSelector flavorFungibility preemption admissionChecks admissionChecksStrategy stopPolicy fairSharing admissionScope concurrentAdmissionPolicy", QUEUE),
-    row(Kind::Kueue, "ClusterQueue", "preemption.", "withinClusterQueue reclaimWithinCohort borrowWithinCohort", "Which jobs it may preempt"),
-    row(Kind::Kueue, "ClusterQueue", "flavorFungibility.", "whenCanBorrow whenCanPreempt preference", "When it tries the next flavor"),
-    row(Kind::Kueue, "Cohort", "", "parentName parent resourceGroups fairSharing", "Its place in the tree, quota and weight"),
-    row(Kind::Kueue, "ResourceFlavor", "", "nodeLabels nodeTaints tolerations topologyName", "The flavor's nodes and topology"),
+const KNOWN_SETTINGS: &[KnownSettings] = &[
+    row(Kind::Kueue, "", KUEUE, "queue-name priority-class max-exec-time-seconds job-min-parallelism"), // The job's queue, priority, deadline and minimum size
+    row(Kind::Kueue, "", KUEUE, "admission-gated-by"), // Keeps the job out of its queue
+    row(Kind::Kueue, "", KUEUE, "podset-required-topology podset-preferred-topology podset-unconstrained-topology"), // Its topology request, if they are on the pod template
+    row(Kind::Kueue, "", KUEUE, "podset-slice-required-topology podset-slice-size"), // Modeled if one slice or subgroup has all of the pods
+    row(Kind::Kueue, "", KUEUE, "workload podset role-hash pod-group-name pod-group-total-count pod-group-pod-index is-group-workload cluster-queue-name"), // Which job and queue a pod belongs to
+    row(Kind::Kueue, "", KUEUE, "managed job-uid job-owner-gvk job-owner-name local-queue-name tas pod-group-pod-index-label pod-index-offset pod-group-serving pod-group-fast-admission pod-suspending-parent retriable-in-group job-completions-equal-parallelism component-workload-index stopping safe-to-forcefully-terminate safe-to-forcefully-delete trainjob-override-idx"), // No effect on when a job starts
+    row(Kind::Kueue, "Workload", "", "queueName priority active maximumExecutionTimeSeconds podSets"), // The job's queue, priority, deadline and pods
+    row(Kind::Kueue, "Workload", "", "priorityClassName priorityClassSource priorityClassRef"), // Already reflected in `priority`
+    row(Kind::Kueue, "Workload", "podSets.", "name count minCount template topologyRequest"), // Its pods
+    row(Kind::Kueue, "Workload", "podSets.topologyRequest.", "required preferred unconstrained"), // Its topology request
+    row(Kind::Kueue, "Workload", "podSets.topologyRequest.", "podSetSliceRequiredTopology podSetSliceSize"), // Modeled if one slice or subgroup has all of the pods
+    row(Kind::Kueue, "Workload", "podSets.topologyRequest.", "podIndexLabel subGroupIndexLabel subGroupCount"), // No effect on when a job starts
+    row(Kind::Kueue, "LocalQueue", "", "clusterQueue stopPolicy fairSharing"), // The queue's rules
+    row(Kind::Kueue, "ClusterQueue", "", "resourceGroups cohort cohortName queueingStrategy namespaceSelector flavorFungibility preemption admissionChecks admissionChecksStrategy stopPolicy fairSharing admissionScope concurrentAdmissionPolicy"), // The queue's rules
+    row(Kind::Kueue, "ClusterQueue", "preemption.", "withinClusterQueue reclaimWithinCohort borrowWithinCohort"), // Which jobs it may preempt
+    row(Kind::Kueue, "ClusterQueue", "flavorFungibility.", "whenCanBorrow whenCanPreempt preference"), // When it tries the next flavor
+    row(Kind::Kueue, "Cohort", "", "parentName parent resourceGroups fairSharing"), // Its place in the tree, quota and weight
+    row(Kind::Kueue, "ResourceFlavor", "", "nodeLabels nodeTaints tolerations topologyName"), // The flavor's nodes and topology
 
-    row(Kind::Volcano, "", "scheduling.volcano.sh/", "queue-name group-name group-min-member", "The job's queue, PodGroup and gang size"),
-    row(Kind::Volcano, "", VOLCANO, "network-topology-mode network-topology-highest-tier network-topology-highest-tier-allowed", "Its network topology"),
-    row(Kind::Volcano, "", VOLCANO, "preemptable sla-waiting-time", "Whether it can be evicted, and when it is overdue"),
-    row(Kind::Volcano, "", VOLCANO, "queue-name job-name task-spec", "Which job and queue a pod belongs to"),
-    row(Kind::Volcano, "", VOLCANO, "job-namespace job-version job-type job-retry-count task-index template-uid partition-id cronjob-scheduled-timestamp job-allocated-hypernode createdByJobTemplate createdByJobFlow", HARMLESS),
-    row(Kind::Volcano, "", VOLCANO, "hierarchy hierarchy-weights", "Only used by hierarchical DRF. The forecast warns if that is turned on"),
-    row(Kind::Volcano, "PodGroup", "", "queue priorityClassName minMember minResources networkTopology", "The job's queue, priority, gang size and topology"),
-    row(Kind::Volcano, "PodGroup", "", "minTaskMember", "The forecast warns unless the minimums add up to `minMember`"),
-    row(Kind::Volcano, "PodGroup", "", "subGroupPolicy", PARTS),
-    row(Kind::Volcano, "Job", "", "queue priorityClassName minAvailable networkTopology schedulerName tasks", "The job's queue, priority, gang size, topology and pods"),
-    row(Kind::Volcano, "Job", "", "plugins policies volumes maxRetry minSuccess runningEstimate ttlSecondsAfterFinished", HARMLESS),
-    row(Kind::Volcano, "Job", "tasks.", "name replicas minAvailable template", "Its pods"),
-    row(Kind::Volcano, "Job", "tasks.", "partitionPolicy", PARTS),
-    row(Kind::Volcano, "Job", "tasks.", "policies maxRetry", HARMLESS),
-    row(Kind::Volcano, "Queue", "", "weight capability deserved guarantee reclaimable priority parent affinity dequeueStrategy", QUEUE),
-    row(Kind::Volcano, "Queue", "", "type extendClusters", HARMLESS),
+    row(Kind::Volcano, "", "scheduling.volcano.sh/", "queue-name group-name group-min-member"), // The job's queue, PodGroup and gang size
+    row(Kind::Volcano, "", VOLCANO, "network-topology-mode network-topology-highest-tier network-topology-highest-tier-allowed"), // Its network topology
+    row(Kind::Volcano, "", VOLCANO, "preemptable sla-waiting-time"), // Whether it can be evicted, and when it is overdue
+    row(Kind::Volcano, "", VOLCANO, "queue-name job-name task-spec"), // Which job and queue a pod belongs to
+    row(Kind::Volcano, "", VOLCANO, "job-namespace job-version job-type job-retry-count task-index template-uid partition-id cronjob-scheduled-timestamp job-allocated-hypernode createdByJobTemplate createdByJobFlow"), // No effect on when a job starts
+    row(Kind::Volcano, "", VOLCANO, "hierarchy hierarchy-weights"), // Only used by hierarchical DRF. The forecast warns if that is turned on
+    row(Kind::Volcano, "PodGroup", "", "queue priorityClassName minMember minResources networkTopology"), // The job's queue, priority, gang size and topology
+    row(Kind::Volcano, "PodGroup", "", "minTaskMember"), // The forecast warns unless the minimums add up to `minMember`
+    row(Kind::Volcano, "PodGroup", "", "subGroupPolicy"), // Modeled if one slice or subgroup has all of the pods
+    row(Kind::Volcano, "Job", "", "queue priorityClassName minAvailable networkTopology schedulerName tasks"), // The job's queue, priority, gang size, topology and pods
+    row(Kind::Volcano, "Job", "", "plugins policies volumes maxRetry minSuccess runningEstimate ttlSecondsAfterFinished"), // No effect on when a job starts
+    row(Kind::Volcano, "Job", "tasks.", "name replicas minAvailable template"), // Its pods
+    row(Kind::Volcano, "Job", "tasks.", "partitionPolicy"), // Modeled if one slice or subgroup has all of the pods
+    row(Kind::Volcano, "Job", "tasks.", "policies maxRetry"), // No effect on when a job starts
+    row(Kind::Volcano, "Queue", "", "weight capability deserved guarantee reclaimable priority parent affinity dequeueStrategy"), // The queue's rules
+    row(Kind::Volcano, "Queue", "", "type extendClusters"), // No effect on when a job starts
 
-    row(Kind::Kai, "", KAI, "queue batch-min-member preemptibility preemption-delay staleness-grace-period", "The job's queue, gang size and rules for eviction"),
-    row(Kind::Kai, "", KAI, "topology topology-required-placement topology-preferred-placement", "Its topology, if they are on the job itself"),
-    row(Kind::Kai, "", KAI, "task-priority last-start-timestamp last-eviction-timestamp", "The order of its pods, how long it has run, and when it was evicted"),
-    row(Kind::Kai, "", "", "priorityClassName project pod-group-name gpu-fraction gpu-memory gpu-fraction-num-devices", "Its priority, fallback queue, PodGroup and share of a GPU"),
-    row(Kind::Kai, "", KAI, "top-owner-metadata subgroup-name stale-podgroup-timestamp", "KAI's own bookkeeping, which isn't read"),
-    row(Kind::Kai, "PodGroup", "", "queue priorityClassName minMember preemptibility preemptionDelay stalenessGracePeriod topologyConstraint", "The job's queue, priority, gang size, rules for eviction and topology"),
-    row(Kind::Kai, "PodGroup", "topologyConstraint.", "topology requiredTopologyLevel preferredTopologyLevel", "Its topology"),
-    row(Kind::Kai, "PodGroup", "", "subGroups minSubGroup", "Modeled if there is one subgroup, or if all pods are required and no subgroup has a topology. Otherwise, the forecast warns about it"),
-    row(Kind::Kai, "PodGroup", "", "markUnschedulable schedulingBackoff parallelism completions backoffLimit", HARMLESS),
-    row(Kind::Kai, "Queue", "", "resources parentQueue priority preemptMinRuntime reclaimMinRuntime", QUEUE),
-    row(Kind::Kai, "Queue", "resources.", "gpu cpu memory", "Its quota, limit and weight for each resource"),
-    row(Kind::Kai, "Queue", "", "displayName", HARMLESS),
+    row(Kind::Kai, "", KAI, "queue batch-min-member preemptibility preemption-delay staleness-grace-period"), // The job's queue, gang size and rules for eviction
+    row(Kind::Kai, "", KAI, "topology topology-required-placement topology-preferred-placement"), // Its topology, if they are on the job itself
+    row(Kind::Kai, "", KAI, "task-priority last-start-timestamp last-eviction-timestamp"), // The order of its pods, how long it has run, and when it was evicted
+    row(Kind::Kai, "", "", "priorityClassName project pod-group-name gpu-fraction gpu-memory gpu-fraction-num-devices"), // Its priority, fallback queue, PodGroup and share of a GPU
+    row(Kind::Kai, "", KAI, "top-owner-metadata subgroup-name stale-podgroup-timestamp"), // KAI's own bookkeeping, which isn't read
+    row(Kind::Kai, "PodGroup", "", "queue priorityClassName minMember preemptibility preemptionDelay stalenessGracePeriod topologyConstraint"), // The job's queue, priority, gang size, rules for eviction and topology
+    row(Kind::Kai, "PodGroup", "topologyConstraint.", "topology requiredTopologyLevel preferredTopologyLevel"), // Its topology
+    row(Kind::Kai, "PodGroup", "", "subGroups minSubGroup"), // Modeled if there is one subgroup, or if all pods are required and no subgroup has a topology. Otherwise, the forecast warns about it
+    row(Kind::Kai, "PodGroup", "", "markUnschedulable schedulingBackoff parallelism completions backoffLimit"), // No effect on when a job starts
+    row(Kind::Kai, "Queue", "", "resources parentQueue priority preemptMinRuntime reclaimMinRuntime"), // The queue's rules
+    row(Kind::Kai, "Queue", "resources.", "gpu cpu memory"), // Its quota, limit and weight for each resource
+    row(Kind::Kai, "Queue", "", "displayName"), // No effect on when a job starts
 ];
 
 /// A scheduler, and a phrase such as `the annotation volcano.sh/cooldown-time`.

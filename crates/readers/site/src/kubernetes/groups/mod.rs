@@ -34,7 +34,6 @@ use crate::parse::json::{at, list, text};
 use switchyard_text::{shown, stamp};
 
 pub(super) use history::JobName;
-pub use known::{KNOWN_SETTINGS, KnownSettings};
 
 pub use manifests::SUSPENDED;
 use manifests::{Manifests, too_many_pods};
