@@ -11,9 +11,13 @@ use switchyard_sim::{Command, Event, Invariant, JobState, Sabotage, Scenario, Wo
 
 /// Two nodes of 8 GPUs, and two teams that own 8 GPUs each.
 fn scenario(policy: &str, queues: &str, jobs: &str) -> Scenario {
+    scenario_on(2, policy, queues, jobs)
+}
+
+fn scenario_on(nodes: u32, policy: &str, queues: &str, jobs: &str) -> Scenario {
     Scenario::from_json(&format!(
         r#"{{"version": 1, "name": "teams", "seed": 3, "policy": "{policy}", "replicas": 3, "queues": {queues},
-            "fleet": {{"name": "two", "classes": [{{"name": "n", "count": 2, "nodes_per_rack": 2, "node": {{"cpus": 8, "gpus": 8}}}}]}},
+            "fleet": {{"name": "two", "classes": [{{"name": "n", "count": {nodes}, "nodes_per_rack": 2, "node": {{"cpus": 8, "gpus": 8}}}}]}},
             "workload": {{"jobs": [{jobs}]}}}}"#
     ))
     .unwrap()
@@ -159,15 +163,34 @@ fn replay_and_the_world_agree() {
 }
 
 #[test]
-fn kai_decides_nothing_until_all_victims_of_a_cycle_have_left() {
-    let small = r#"{"at": "10 s", "account": "genomics", "nodes": 1, "gpus": 1, "cpus": 1, "runs": "1 h", "limit": "2 h"},"#;
-    let large = r#"{"at": "30 s", "account": "climate", "nodes": 1, "runs": "1 h", "limit": "2 h"}"#;
-    let mut world = world_of(&scenario("kai", &TEAMS.replace("false", "true"), &(small.repeat(16) + large)));
-    run_to(&mut world, 40);
-    assert_eq!(running(&world).len(), 8 + 1);
-    let times = world.queue_decisions().iter().map(|(at, _)| *at).filter(|at| *at > SimTime::from_secs(30));
-    // One cycle evicts eight jobs, and the next one starts the large job.
-    assert_eq!(times.collect::<BTreeSet<_>>().len(), 2);
+fn kai_evicts_no_more_jobs_until_the_last_victims_have_left() {
+    let job = |index: u64| {
+        let mix = (index + 2_001).wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 40;
+        let (nodes, gpus) = [(1, 1), (1, 1), (1, 2), (1, 4), (1, 8), (2, 8), (4, 8)][mix as usize / 3 % 7];
+        let (at, team, runs) = (1 + 10 * index, mix % 3, 100 + mix / 21 % 900);
+        format!(
+            r#"{{"at": "{at} s", "account": "t{team}", "nodes": {nodes}, "gpus": {gpus}, "cpus": 1,
+                 "runs": "{runs} s", "limit": "1 h"}}"#
+        )
+    };
+    let jobs: Vec<String> = (0..150).map(job).collect();
+    let teams = r#"{"teams": [{"name": "t0", "quota": 48}, {"name": "t1", "quota": 48}, {"name": "t2", "quota": 32}]}"#;
+    let mut world = world_of(&scenario_on(16, "kai", teams, &jobs.join(",")));
+    run_to(&mut world, 1_500);
+
+    let (mut leaving, mut has_one_left, mut evictions) = (BTreeSet::new(), false, 0);
+    for record in world.events() {
+        match record.event {
+            Event::JobPreempted { job, .. } => {
+                assert!(!has_one_left, "at {}, job {job} is evicted before {leaving:?} have left", record.at);
+                leaving.insert(job);
+                evictions += 1;
+            }
+            Event::JobRequeued { job, .. } => has_one_left = leaving.remove(&job) && !leaving.is_empty(),
+            _ => {}
+        }
+    }
+    assert!(evictions > 20, "only {evictions} evictions");
 }
 
 const LIMITED: &str =
