@@ -38,8 +38,10 @@ impl State {
         self.next_cycle = wake.map(|at| if at > now { at } else { now + CYCLE_PERIOD });
     }
 
-    /// A live cluster reports the ends of a cycle's victims milliseconds apart, but KAI runs only once per period, and so
-    /// sees them leave together. A cycle in between would hand out the first free GPUs, and then evict more jobs.
+    /// The time until which KAI waits for victims whose grace period is over.
+    ///
+    /// A live cluster reports their ends milliseconds apart, but the real KAI runs only once per period, so it sees them
+    /// leave together. A cycle in between would hand out the first free GPUs, and then evict more jobs.
     fn waits_for_victims_until(&self, pass: &Pass<'_>) -> Option<SimTime> {
         if self.scheduler.kind() != Kind::Kai {
             return None;
