@@ -29,7 +29,7 @@ impl Cluster {
             };
             if let Some(rule) = pod.node_selector.0.iter().find(is_missing) {
                 return Some(format!(
-                    "There is no node {}, which its nodeName requires.",
+                    "Its nodeName is {}, but there is no such node.",
                     rule.values.join(", ")
                 ));
             }

@@ -69,10 +69,10 @@ fn a_runtime_class_adds_its_node_selector_and_tolerations() {
 #[test]
 fn a_node_name_is_named_and_restricts_the_pods() {
     insta::assert_snapshot!(headlines(&json!({"nodeName": "g9"}), &[]).join("\n"), @"
-    Your job ml/new-0 will not start unless something changes, but this is uncertain. Its nodeName requires metadata.name=g9, which rules out nodes n0, n1, n2 and 1 more. The pod uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
-    Job ml/new is waiting for room on the nodes. It would get quota, but no node can run it. There is no node g9, which its nodeName requires. It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model. Later on, in at least one of the forecast's runs, job ml/new keeps losing its quota because its pods don't all start in time.
-    Job ml/new is waiting for room on the nodes. No node matches ml/new. There is no node g9, which its nodeName requires. It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
-    Job ml/new is waiting for room on the nodes. It doesn't fit on any node. There is no node g9, which its nodeName requires. It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
+    Your job ml/new-0 will not start unless something changes, but this is uncertain. Its nodeName rules out nodes n0, n1, n2 and 1 more. The pod uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
+    Job ml/new is waiting for room on the nodes. It would get quota, but no node can run it. Its nodeName is g9, but there is no such node. It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model. Later on, in at least one of the forecast's runs, job ml/new keeps losing its quota because its pods don't all start in time.
+    Job ml/new is waiting for room on the nodes. No node matches ml/new. Its nodeName is g9, but there is no such node. It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
+    Job ml/new is waiting for room on the nodes. It doesn't fit on any node. Its nodeName is g9, but there is no such node. It will not start unless something changes, even after the other jobs have ended. The job uses nodeName: g9 to bypass the scheduler, which the forecast doesn't model.
     ");
     let pinned = json!({"template": with(template(8), json!({"spec": {"nodeName": "n1"}}))});
     for (pods, fits) in [(1, true), (2, false)] {

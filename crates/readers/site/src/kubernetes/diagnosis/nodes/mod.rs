@@ -371,6 +371,9 @@ impl Problem {
                 }
                 text
             }
+            Problem::Label(Subject::NodeSelector, _, key) if **key == *NODE_NAME => {
+                format!("Its nodeName rules out {names}.")
+            }
             Problem::Label(subject, rule, key) => {
                 let values: BTreeSet<String> =
                     nodes.iter().filter_map(|node| label(&node.listed.node, key)).map(shown).collect_tree();
@@ -381,7 +384,6 @@ impl Problem {
                 };
                 let subject = match subject {
                     Subject::Affinity => "Its node affinity",
-                    Subject::NodeSelector if **key == *NODE_NAME => "Its nodeName",
                     Subject::NodeSelector => "Its nodeSelector",
                     Subject::Volume(claim) => &format!("The volume of its PersistentVolumeClaim {claim}"),
                 };
