@@ -1,4 +1,4 @@
-//! A lab file: its shape, and what is checked as it is read. `docs/reference/labs.md` explains each key.
+//! A lab file: its shape, and what is checked as it is read. `docs/lab.schema.json` describes each key.
 
 use serde::Deserialize;
 use switchyard_actions::thing::Thing;
