@@ -117,7 +117,9 @@ def reference():
     aliases = {
         name: (node, docstring)
         for name, (node, docstring) in sorted(package.items())
-        if isinstance(node, ast.AnnAssign) and ast.unparse(node.annotation) == "TypeAlias"
+        if isinstance(node, ast.AnnAssign)
+        and ast.unparse(node.annotation) == "TypeAlias"
+        and not name.startswith("_")
     }
     return [
         "## Functions",
