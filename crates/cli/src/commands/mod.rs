@@ -5,8 +5,9 @@
 //! Add its file to this folder, and its variant to this file. Dispatch it in `crates/cli/src/main.rs`, and give it
 //! examples in `crates/cli/src/help/examples.rs`. Add it to a group in `crates/cli/src/help/mod.rs`, and if `-h` doesn't
 //! fit on one screen, list its common options there. Its output goes in `crates/cli/src/show/`. Describe its JSON in
-//! `docs/output.schema.json`, or derive `JsonSchema` for its struct and list it in `crates/cli/src/reference/json.rs`
-//! to generate a definition there from the doc comments. Then regenerate the manual's tables.
+//! `docs/output.schema.json`, above `replay`, because everything from there on is overwritten. Or derive `JsonSchema`
+//! for its struct and list it last in `crates/cli/src/reference/json.rs`, which generates a definition from the doc
+//! comments. Then regenerate the manual's tables.
 
 use clap::{Parser, Subcommand};
 

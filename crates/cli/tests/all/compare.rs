@@ -172,7 +172,7 @@ fn a_report_that_cannot_be_written_is_an_error_of_its_own() {
 
 /// A field may be added, but none may go. `documented.rs` checks that each is described.
 #[test]
-fn the_json_has_the_documented_fields() {
+fn the_json_keeps_its_number_of_keys_and_one_run_has_no_spread() {
     let page = figures(&[&LAB[..], &["--policies", "seed-lab-off,seed-lab-easy"]].concat());
     let keys = |value: &Value| value.as_object().unwrap().keys().cloned().collect::<Vec<_>>();
     let figure = &page["figures"][0];
