@@ -14,6 +14,8 @@
 //! Utilization also rises when the same jobs take longer, as they do on slower GPUs. An answer counts that as
 //! neither a gain nor a cost.
 //!
+//! # On the page
+//!
 //! If an answer takes longer than a second, the page shows a preliminary one from the first run. The final answer
 //! is the same as the command's.
 

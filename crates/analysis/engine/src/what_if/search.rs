@@ -4,9 +4,12 @@
 //! start or a run is stopped, and gives up at eight times the current size. Only the part of each job's wait that
 //! more nodes can remove counts toward the target. The best interval is the one with the
 //! shortest training time, or with the fewest wasted GPU-hours if there is no training run. If the cluster has no
-//! failure rate, this search assumes that of Meta's RSC-1 and says so. If the best interval is longer than every job,
-//! or no checkpoints beat the longest interval, the answer is not to checkpoint. If the best one's lead over the
-//! current setting is within the noise, the answer says so.
+//! failure rate, this search assumes that of Meta's RSC-1 and says so.
+//!
+//! # The answer
+//!
+//! If the best interval is longer than every job, or no checkpoints beat the longest interval, the answer is not to
+//! checkpoint. If the best one's lead over the current setting is within the noise, the answer says so.
 
 use std::collections::BTreeMap;
 
