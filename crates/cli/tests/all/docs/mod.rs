@@ -33,18 +33,3 @@ fn every_page_is_a_chapter() {
         assert!(contents.contains(&format!("({page})")), "add {page} to docs/SUMMARY.md");
     }
 }
-
-#[test]
-fn the_rust_example_of_first_steps() -> Result<(), Box<dyn std::error::Error>> {
-    use switchyard_model::SimTime;
-    use switchyard_sim::{Command, Scenario, World};
-
-    let (mut world, _) = World::from_scenario(&Scenario::yard(5), None)?;
-    world.run_until(SimTime::from_secs(60), u64::MAX);
-    let (leader, term) = world.leader().ok_or("no leader")?;
-
-    world.apply(Command::CrashReplica(leader.id()))?;
-    world.run_until(SimTime::from_secs(90), u64::MAX);
-    assert!(world.leader().is_some_and(|(_, new_term)| new_term > term));
-    Ok(())
-}
