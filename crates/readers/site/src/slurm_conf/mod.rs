@@ -35,8 +35,6 @@
 //! - **`DefaultTime`, `MaxTime`:** Jobs without a time limit get this one, and are killed when they reach it. The
 //!   page shows the jobs and work cut off.
 //! - **`SelectType=select/linear`:** Jobs get whole nodes. By default they share.
-//! - **A topology:** Placement follows `topology/block` or `topology/tree`, with `BlockSizes` and each node's
-//!   `Weight`. `TopologyParam=TopoOptional` turns the tree off.
 //! - **`Topology`:** A partition's own topology, or the block or switch that a node joins.
 //! - **`CR_LLN`:** Placement is `worst-fit`.
 

@@ -8,9 +8,9 @@
 //!
 //! - **`topology.conf`:** Read with `TopologyPlugin=topology/tree` or `block`, and used for placement. Each leaf
 //!   switch or block is also a rack, and unlisted nodes share one. Without a topology, racks have four nodes.
-//! - **`topology.yaml` (Slurm 25.05):** Takes precedence, regardless of the plugin. Each partition uses the
-//!   topology that it names, or else the default one. A node's rack comes from the first topology in use that lists
-//!   it, starting with the default. `flat`, `ring` and `torus3d` give racks of four. Unknown keys are errors.
+//! - **`topology.yaml` (Slurm 25.05):** Takes precedence, regardless of the plugin. A node's rack comes from
+//!   the first topology in use that lists it, starting with the default. `flat`, `ring` and `torus3d` give racks of
+//!   four. Unknown keys are errors.
 //! - **`gres.conf`:** Supplies the GPU count and model that `Gres=` omits; `slurm.conf` wins conflicts.
 //!   `AutoDetect`, `Cores`, `Links` and other resources aren't modeled.
 
