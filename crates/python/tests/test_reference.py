@@ -14,6 +14,14 @@ PAGE = Path(__file__).parents[3] / "docs/reference/python.md"
 MARK = "<!-- generated: api -->"
 # The classes that a scheduler sees. The reference for scripts describes their members.
 VIEWS = {"ClusterView", "Job", "Node"}
+# The classes of results, with the section of results.md that describes their members.
+RESULTS = {
+    "Comparison": "comparisons",
+    "Forecast": "forecasts",
+    "Jobs": "jobs",
+    "Replay": "jobs",
+    "WhatIf": "what-if",
+}
 
 
 def parse(name):
@@ -70,6 +78,12 @@ def table(heading, entries):
     return "\n".join(lines)
 
 
+def assert_described(keys, page):
+    text = PAGE.with_name(page).read_text(encoding="utf-8")
+    for key in keys:
+        assert re.search(f"`{key}[`(]", text), f"describe {key} in {page}"
+
+
 def class_section(name, package, described_in):
     """Yield a class's paragraphs. Only the first class to inherit a member describes it."""
     node, docstring = package[name]
@@ -79,22 +93,23 @@ def class_section(name, package, described_in):
     if "__init__" in found and "_native" not in (given := arguments(found["__init__"][0])):
         yield f"`{name}({given})`"
     yield markdown(name, docstring)
+    found = {key: member for key, member in found.items() if not key.startswith("_")}
     if name in VIEWS:
-        scripts = PAGE.with_name("scripts.md").read_text(encoding="utf-8")
-        for key in found:
-            assert key.startswith("_") or re.search(f"`{key}[`(]", scripts), f"describe {key}"
+        assert_described(found, "scripts.md")
         yield "Its members are [the same as in a script](scripts.md#what-a-script-sees)."
         return
     own, shared = {}, {}
     for key, member in found.items():
-        if key.startswith("_"):
-            continue
         first = described_in.setdefault(member[0], name)
         if first == name:
             own[key] = member
         else:
             shared.setdefault(first, []).append(f"`{key}`")
-    if own:
+    if name in RESULTS:
+        assert_described(own, "results.md")
+        listed = ", ".join(f"`{signature(node)}`" for node, _ in own.values())
+        yield f"[Its members](results.md#{RESULTS[name]}) are {listed}."
+    elif own:
         yield table("Member", own)
     for first, keys in shared.items():
         yield f"It also has {', '.join(keys)}, as in [`{first}`](#{first.lower()})."
