@@ -78,7 +78,7 @@ fn column_names() {
 /// The library's types whose members another page describes, with that page and its section.
 const SHARED_TYPES: [(&[&str], &str, &str); 6] = [
     (&["Job", "Idle", "Node", "ClusterView"], "scripts.md", "what-a-script-sees"),
-    (&["InputColumns", "JobRow"], "results.md", "jobs"),
+    (&["Jobs", "InputColumns", "JobRow", "Replay"], "results.md", "jobs"),
     (&["WhatIf"], "results.md", "what-if"),
     (&["Comparison"], "results.md", "comparisons"),
     (&["Forecast"], "results.md", "forecasts"),
