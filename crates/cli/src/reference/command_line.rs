@@ -16,22 +16,21 @@ const LONG_HELP: usize = 50;
 const BARE_NUMBER: &str = " A bare number means seconds.";
 
 /// Options that another page explains, with a link to it. Their rows have only the first paragraph of their help.
-const EXPLAINED: [(&str, &str); 15] = [
-    ("--calibrate", "[Calibration](../evidence/predictions.md#close-the-gap)"),
-    ("--columns", "[Tables](formats.md#tables)"),
-    ("--config", "[The protocol](../teach/agents.md#the-protocol)"),
-    ("--fault-trace", "[Recorded faults](../models/failures.md#recorded-faults)"),
-    ("--generate", "[Generating workloads](formats.md#generating-and-changing-workloads)"),
-    ("--limits", "[Time limits](settings.md#time-limits)"),
-    ("--llm", "[Language models](../models/hardware.md#language-models)"),
-    ("--param", "[Parameters](settings.md#parameters)"),
-    ("--policies", "[Policies](settings.md#policies)"),
-    ("--policy <NAME>", "[Policies](settings.md#policies)"),
-    ("--price", "[Price](settings.md#price)"),
-    ("--profiles", "[Assign profiles by rule](../models/hardware.md#assign-profiles-by-rule)"),
-    ("--script", "[The three functions](../teach/schedulers.md#the-three-functions)"),
-    ("--service", "[A service's fields](../cluster/inference.md#a-services-fields)"),
-    ("--speedup", "[Faster hardware](settings.md#faster-hardware)"),
+const EXPLAINED: [(&str, &str); 14] = [
+    ("calibrate", "[Calibration](../evidence/predictions.md#close-the-gap)"),
+    ("columns", "[Tables](formats.md#tables)"),
+    ("config", "[The protocol](../teach/agents.md#the-protocol)"),
+    ("fault-trace", "[Recorded faults](../models/failures.md#recorded-faults)"),
+    ("generate", "[Generating workloads](formats.md#generating-and-changing-workloads)"),
+    ("limits", "[Time limits](settings.md#time-limits)"),
+    ("llm", "[Language models](../models/hardware.md#language-models)"),
+    ("param", "[Parameters](settings.md#parameters)"),
+    ("policies", "[Policies](settings.md#policies)"),
+    ("price", "[Price](settings.md#price)"),
+    ("profiles", "[Assign profiles by rule](../models/hardware.md#assign-profiles-by-rule)"),
+    ("script", "[The three functions](../teach/schedulers.md#the-three-functions)"),
+    ("service", "[A service's fields](../cluster/inference.md#a-services-fields)"),
+    ("speedup", "[Faster hardware](settings.md#faster-hardware)"),
 ];
 
 fn arguments(command: &Command) -> impl Iterator<Item = &Arg> {
@@ -53,8 +52,7 @@ fn row(arg: &Arg) -> [String; 2] {
     if let Some((before, _names)) = text.split_once(" One of ") {
         text = format!("{before} See [Policies](settings.md#policies).");
     }
-    let usage = arg.to_string();
-    let explained = EXPLAINED.iter().find(|(start, _)| usage.starts_with(start));
+    let explained = EXPLAINED.iter().find(|(long, _)| arg.get_long() == Some(*long));
     let has_details = help.contains("\n\n") || !arg.get_possible_values().is_empty();
     if let Some((_, link)) = explained.filter(|_| has_details && arg.get_action().takes_values()) {
         text = format!("{} See {link}.", sentence(help.split("\n\n").next().unwrap()));
@@ -70,7 +68,7 @@ fn row(arg: &Arg) -> [String; 2] {
     let short = arg.get_short().map(|letter| format!("`-{letter}`, ")).unwrap_or_default();
     let aliases = arg.get_visible_aliases().unwrap_or_default();
     let aliases: String = aliases.iter().map(|alias| format!(", `--{alias}`")).collect();
-    [format!("{short}`{usage}`{aliases}"), text]
+    [format!("{short}`{arg}`{aliases}"), text]
 }
 
 /// `groups` has the names of all shared options under each heading, and `described` the command that first had each row.
