@@ -21,7 +21,7 @@ macro_rules! id {
 }
 
 id! {
-    /// Identifies a compute node by its index in [`Fleet::nodes`](crate::Fleet::nodes).
+    /// Identifies a compute node by its position in the cluster, starting at 0.
     NodeId(u32)
 }
 id! {
@@ -29,7 +29,7 @@ id! {
     GpuId(u32)
 }
 id! {
-    /// Identifies a rack by its index in [`Fleet::racks`](crate::Fleet::racks). Each rack has one leaf switch.
+    /// Identifies a rack by its position in the cluster, starting at 0. Each rack has one leaf switch.
     RackId(u32)
 }
 id! {

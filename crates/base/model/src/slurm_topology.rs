@@ -29,6 +29,7 @@ pub use rows::TopologyRow;
 #[serde(default, deny_unknown_fields)]
 pub struct Topology {
     /// The size of a base block in nodes, then the larger sizes, each a power-of-two multiple of the one before.
+    /// If this is set, the units are blocks, and otherwise switches.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schemars", schemars(inner(range(min = 1))))]
     pub block_sizes: Vec<u32>,
@@ -52,11 +53,11 @@ pub struct Topology {
 pub struct PartitionTopology {
     /// The names of the partitions.
     pub partitions: Vec<Arc<str>>,
-    /// See [`Topology::block_sizes`].
+    /// The sizes of its blocks. If this is set, its units are blocks, and otherwise switches.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schemars", schemars(inner(range(min = 1))))]
     pub block_sizes: Vec<u32>,
-    /// See [`Topology::units`].
+    /// Its base blocks or switches, in order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub units: Vec<TopologyUnit>,
 }
@@ -84,7 +85,7 @@ pub struct TopologyUnit {
     /// The nodes of a block or a leaf switch.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<NodeId>,
-    /// The switch above it, as an index into [`Topology::units`].
+    /// The switch above it, as an index into `units`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parent: Option<u32>,
 }

@@ -191,7 +191,7 @@ pub enum Command {
         #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
         limit: SimDuration,
     },
-    /// The operator drains a node and notes why (`scontrol update ... reason=...`), or changes the note. [`Order::Resume`] undoes it.
+    /// The operator drains a node and notes why (`scontrol update ... reason=...`), or changes the note. The `resume` order undoes it.
     Drain {
         #[serde(with = "scenario_syntax::node")]
         #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]

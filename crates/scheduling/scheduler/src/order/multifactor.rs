@@ -61,8 +61,9 @@ pub struct Multifactor {
     #[serde(default)]
     pub usage_reset: UsageReset,
     /// The time from a Sunday at 00:00 to the start of the run, which fixes when usage is reset. For resets that depend
-    /// on months, that Sunday is January 1, 1967. [`Policy::beginning_at`](crate::Policy::beginning_at) sets it from a
-    /// date.
+    /// on months, that Sunday is January 1, 1967.
+    ///
+    /// [`Policy::beginning_at`](crate::Policy::beginning_at) sets it from a date.
     #[serde(default)]
     pub calendar_offset: SimDuration,
     /// The interval between recalculations of usage and priorities, counted from the first submission. Zero
