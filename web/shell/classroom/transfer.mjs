@@ -41,7 +41,7 @@ export async function showSubmission(work, downloads, back) {
 /** @param {Work} work @param {() => unknown} back */
 export async function showWorkLink(work, back) {
   const hash = `${work.link}&${await ask({ pack_work: work.labs.map(saved) })}`;
-  if (hash.length >= MOST_CHARACTERS) throw new Error('Your work is too large for a link. Use Copy as text to keep it.');
+  if (hash.length >= MOST_CHARACTERS) throw new Error('Your work is too large for a link. Use Show as text to keep it.');
   const { href } = Object.assign(new URL(location.href), { search: '', hash });
   const { shown, copy } = copyField(phrase('link'), href, phrase('copy_link'), phrase('copied'));
   const open = button(phrase('new_tab'), () => window.open(href) ?? say('This page can’t open tabs. Copy the link, and paste it into a new tab.'));

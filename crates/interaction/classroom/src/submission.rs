@@ -220,7 +220,7 @@ impl HandIn {
 pub fn work_link(mut labs: Vec<Work>) -> Result<String, String> {
     labs.iter_mut().for_each(|work| work.file.clear());
     pack("work", &serde_json::to_string(&labs).unwrap_or_default())
-        .map_err(|_| "Your work is too large for a link. Use Copy as text to keep it.".to_owned())
+        .map_err(|_| "Your work is too large for a link. Use Show as text to keep it.".to_owned())
 }
 
 /// The reverse of [`work_link`].

@@ -70,7 +70,7 @@ phrases! {
     LastWorked: "last_worked", "Last worked {date}";
     ContinueAs: "continue_as", "Continue as {name}";
     Unfinished: "unfinished", "You haven’t finished: {labs}.";
-    SendFile: "send_file", "Send the downloaded file to your teacher without changing it. If no file was saved, use Copy as text.";
+    SendFile: "send_file", "Send the downloaded file to your teacher without changing it. If no file was saved, use Show as text.";
     DownloadBlocked: "download_blocked", "If a file was downloaded, send it to your teacher. If not, this course page blocks downloads, so use this text instead.";
     SendText: "send_text", "Paste the whole text into your course site’s text box or an email.";
     Cancel: "cancel", "Cancel";
@@ -93,7 +93,7 @@ phrases! {
     PartnerId: "partner_id", "Partner’s ID";
     FixTypo: "fix_typo", "Fix a typo";
     DownloadSubmission: "download_submission", "Download submission";
-    CopyAsText: "copy_as_text", "Copy as text";
+    CopyAsText: "copy_as_text", "Show as text";
     Replaying: "replaying", "Replaying your attempts…";
     SubmitTitle: "submit_title", "Submit your work";
     Submission: "submission", "Submission";
