@@ -35,6 +35,10 @@ fn lab_keys() {
         ("step", "/definitions/step"),
         ("button", "/definitions/button"),
         ("run", "/definitions/run"),
+        ("box", "/definitions/box"),
+        ("sweep", "/definitions/sweep"),
+        ("tuning", "/definitions/tuning"),
+        ("challenge", "/definitions/challenge"),
     ];
     assert_tables("reference/labs.md", &input_schemas::lab(), &tables);
 }

@@ -164,10 +164,6 @@ fn the_references_name_every_key_and_word() {
         "fault_kind",
         "topology_unit",
         "timing",
-        "box",
-        "sweep",
-        "tuning",
-        "challenge",
     ];
     for (file, page) in [
         ("scenario.schema.json", "docs/reference/scenario.md"),
