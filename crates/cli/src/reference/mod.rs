@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 use std::{env, fs};
 
+use switchyard_controls::keymap;
 use switchyard_engine::metric::Metric;
 use switchyard_scheduler::metrics::{Better, Unit, definition};
 use switchyard_settings::{FrontEnd, Setting};
@@ -139,6 +140,14 @@ fn invariants_and_rules() {
         ("rules", table(["rule", "statement"], rules)),
     ];
     assert_current("models/overview.md", &parts);
+}
+
+#[test]
+fn keys() {
+    let keys = keymap::ROWS.iter().map(|row| [format!("`{}`", row.key.label()), row.words.into()]);
+    let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
+    let parts = [("keys", table(["key", "effect"], keys)), ("camera", table(["input", "effect"], camera))];
+    assert_current("reference/keys.md", &parts);
 }
 
 #[test]
