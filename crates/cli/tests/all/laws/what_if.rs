@@ -98,6 +98,9 @@ fn a_training_run_without_failures_finishes_however_slow_it_is() {
         case.set("nodes", 16).set("mix", "training").set("load", "75%gpu").set("policy", "easy-machine");
         let question =
             case.one_of(&["hardware=pcie", "speedup=0.2", "checkpoint=1min and checkpoint-write=5min"]);
+        if question == "hardware=pcie" {
+            case.set("speedup", "pcie:1");
+        }
         assert_eq!(
             case.json(&["compare", "--seeds=0", "--what-if", question]).unwrap()["stopped_runs"][1],
             0
