@@ -54,7 +54,10 @@ export function keepFocus(update, paintedId) {
     const menuButton = menu && dialog !== before.dialog && dialog?.querySelector(`[data-opens="${CSS.escape(menu)}"]`);
     if (menuButton) return menuButton;
     if (dialog && dialog !== before.dialog) {
-      return dialog.querySelector('.options-list [aria-pressed="true"]') ?? dialog.querySelector('.popup button, [data-autofocus]') ?? dialog;
+      const first = dialog.querySelector('.popup button, [data-autofocus]');
+      // A menu of options opens at the chosen one.
+      const chosen = first?.hasAttribute('aria-pressed') && dialog.querySelector('.popup [aria-pressed="true"]');
+      return chosen || (first ?? dialog);
     }
     if (hadLab && !before.hadLab) return controls.querySelector('section:has([data-block="caption"])');
     if (!dialog && before.dialog && !kept) return opener;
