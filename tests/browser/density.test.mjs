@@ -13,11 +13,12 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const SIZE = { width: 512, height: 640 };
+// At 640, a real window that is one pixel taller would have room for more labels.
+const SIZE = { width: 512, height: 630 };
 /** @type {[number, number]} */
-const NODE = [278, 226];
+const NODE = [278, 221];
 /** @type {[number, number]} */
-const PLAY_BUTTON = [34, 615];
+const PLAY_BUTTON = [34, 605];
 
 /**
  * @param {TestContext} t
