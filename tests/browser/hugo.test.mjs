@@ -42,7 +42,7 @@ test('the steps of the manual give a live figure', WITH_HUGO, async (t) => {
   const { page, errors } = await preparedTab(t, {});
   await page.goto(address);
   await page.click('switch-yard button');
-  await (await new Host(page, errors, new URL(address).origin).embedded()).untilText(/Kill a node/);
+  await (await new Host(page, errors, new URL(address).origin).embedded()).untilText(/Kill node/);
   assert.equal(await page.textContent('figcaption'), 'Kill a node and watch the cluster recover.');
   assert.deepEqual(errors, []);
 });
