@@ -36,7 +36,7 @@ test('in a reveal.js deck', FULL, async (t) => {
   });
 
   await t.test('each key of a clicker changes the slide after a click', async () => {
-    await cluster.press('Kill a node');
+    await cluster.press('Kill node');
     await cluster.until('a dead node', (state) => state.nodes.some((node) => !node.up));
     for (const [key, slide] of Object.entries({ PageDown: 2, PageUp: 0, ArrowRight: 2, ArrowLeft: 0, Space: 2 })) {
       if (key !== 'PageDown') await cluster.click(8, 300);
