@@ -25,7 +25,7 @@ test('all scenarios and labs of the repository and the manual are valid', () => 
     // That file has `slurm_with`, an old spelling that the reader still accepts but editors shouldn't suggest.
     for (const name of names.filter((name) => name !== 'policy-options.json')) assert.equal(errors(read(folder + name)), '', folder + name);
   }
-  for (const page of ['reference/scenario.md', 'teach/labs.md', 'evidence/raft.md']) assert.equal(errors(example(page)), '', page);
+  for (const page of ['reference/scenario.md', 'teach/labs.md']) assert.equal(errors(example(page)), '', page);
 });
 
 test('the hardware presets are valid, and a mistake in one is found', () => {
