@@ -37,7 +37,9 @@ async function build(cwd) {
   const shared = FORMATS.React.write({ page: await siteAddress(), attributes: { figure: 'nodes', state: 'v=1&nodes=8' }, colors: { running: '#010203' } });
   const files = {
     'package.json': '{}',
-    'next.config.mjs': CONFIGURATION,
+    'documented.mjs': CONFIGURATION,
+    // Turbopack doesn't follow the links to the checkout's packages unless they are below its root.
+    'next.config.mjs': "import documented from './documented.mjs'; export default { ...documented, turbopack: { root: '/' } };",
     'app/layout.tsx': 'export default ({ children }: { children: React.ReactNode }) => <html lang="en"><body><link rel="icon" href="data:," />{children}</body></html>;',
     'app/page.tsx': PAGE,
     'app/hero.css': CSS,
