@@ -13,7 +13,7 @@ use crate::{WarningKind, WarningListener};
 const BUFFER_BYTES: usize = 1 << 18;
 const HAS_SYSTEM: bool = cfg!(not(target_family = "wasm"));
 
-/// Called often during a run, which ends with [`Error::Interrupted`] if it returns true.
+/// Called often during a run, which ends with [`Error::Interrupted`](crate::Error::Interrupted) if it returns true.
 pub type StopCheck = Arc<dyn Fn() -> bool + Send + Sync>;
 
 /// By default, a session reads from the disk, collects its notes, and never stops a run.

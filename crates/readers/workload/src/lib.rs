@@ -47,8 +47,8 @@
 //! delays, because only a platform simulation could tell its runtime. A job without a `walltime` uses its runtime as
 //! its time limit (at least 1 s). A job with a name instead of a number is assigned a number.
 //!
-//! See [`openb`] for tables of pods and GPU nodes, [`slurm_conf`] for a cluster's `slurm.conf`, and [`kubernetes`] for
-//! `kubectl` output and scheduler configurations.
+//! See [`openb`] for tables of pods and GPU nodes, and [`kubernetes`] for a dump of nodes and pods.
+//! `switchyard-site` reads a cluster's `slurm.conf`.
 //!
 //! # Public GPU traces
 //!

@@ -1,6 +1,6 @@
 //! The page as HTML, which the browser lays out, and whose text can be selected, searched and translated.
 //!
-//! A panel describes a [`Block`] of elements in every pass, and `web/shell/text/` shows it in its [`Region`]. The browser owns
+//! A panel describes a [`Block`] of elements in every pass, and `web/shell/text/` shows it in its `Region`. The browser owns
 //! the clicks and the focus of these elements. It reports the rooms that it has left for whatever is painted.
 
 mod chart;
