@@ -149,6 +149,11 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
             Align2::RIGHT_CENTER.anchor_size(at - vec2(2.0, 0.0), size)
         }
     };
+    // A tall pile reaches the replicas behind it, so its count moves down onto the pile.
+    let covered =
+        overlay.subjects.iter().filter(|subject| kind == LabelKind::More && subject.intersects(rect));
+    let rect =
+        rect.translate(vec2(0.0, covered.map(|subject| subject.bottom() - rect.top()).fold(0.0, f32::max)));
     // The queue's labels are close to the timeline, so they may move up a little.
     let lifts = 0..=14_u8;
     let rect = lifts
