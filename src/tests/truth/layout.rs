@@ -127,7 +127,13 @@ impl Visit {
             let widgets = viewport.prev_pass.widgets.layers().flat_map(|(_, widgets)| widgets);
             let controls =
                 widgets.filter(|widget| widget.sense.senses_click() && widget.sense.is_focusable());
-            controls.map(|widget| widget.interact_rect).collect()
+            // The timeline takes clicks just above its line, but shows nothing there.
+            let shown = |widget: &egui::WidgetRect| {
+                let rect = widget.interact_rect;
+                let is_timeline = widget.layer_id.id == egui::Id::new("timeline");
+                if is_timeline { rect.with_min_y(rect.center().y) } else { rect }
+            };
+            controls.map(shown).collect()
         });
         let (mut lines, window) = (Vec::new(), context.get_mut().content_rect());
         for clipped in &output.shapes {
