@@ -34,8 +34,11 @@ struct Frame {
 /// A visitor's step: an action, and the seconds for which they then only watch.
 type Step = (Option<Intent>, u32);
 
+/// A job's ID stays, because another job is news rather than a count that ticks.
 fn without_numbers(text: &str) -> String {
-    text.chars().filter(|letter| letter.is_alphabetic()).collect()
+    let words = Vec::from_iter(text.split_whitespace());
+    let ids = words.array_windows().filter(|[noun, _]| *noun == "job").flat_map(|[_, id]| id.chars());
+    text.chars().filter(|letter| letter.is_alphabetic()).chain(ids).collect()
 }
 
 /// A label's words, without its counts and their plural. A node's name is part of it.
