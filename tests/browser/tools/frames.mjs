@@ -26,7 +26,11 @@ const withTeams = (policy) => yard(128, `&policy=${policy}&teams=vision:384,lang
 const openNode = (visited) => visited.act({ open_node: 9 });
 /** Selects a job on several nodes, unless one is selected already. @param {Visit} visited */
 async function showTraffic(visited) {
-  for (let job = (await visited.state()).finished + 1; !(await visited.state()).hardware.network; job += 1) {
+  // While the run plays, jobs end faster than this search can try them.
+  await visited.act('pause');
+  const { finished, running, pending } = await visited.state();
+  for (let job = finished + running + pending; !(await visited.state()).hardware.network; job -= 1) {
+    if (job === 0) throw new Error('no running job uses the network');
     await visited.act({ select: { job } });
     await visited.frames(5);
   }
