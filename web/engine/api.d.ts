@@ -193,7 +193,7 @@ interface WithNotes {
   notes: string[];
 }
 
-/** Every metric that applies, by its ID, such as `mean_pending_s`. */
+/** Every metric that applies, by its ID, such as `mean_pending_s`. The waits are `null` if no job started. */
 export type Metrics = Record<string, number>;
 
 /** The result of `jobs`. */

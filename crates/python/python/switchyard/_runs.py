@@ -30,8 +30,11 @@ class Replay(Reported):
 
     policy: str
     """The name of the policy, with its modifiers."""
-    metrics: dict[str, float]
-    """Every metric that applies, by its ID, such as `mean_pending_s`."""
+    metrics: dict[str, float | Any]
+    """Every metric that applies, by its ID, such as `mean_pending_s`.
+
+    The waits are None if no job started.
+    """
     notes: list[str]
     """What was assumed, skipped or ignored."""
 
