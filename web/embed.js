@@ -37,7 +37,7 @@
     span, p { position: absolute; inset: 0 0 auto; margin: 0; padding: 12px 16px; background: var(--bar); text-align: start; overflow-wrap: anywhere }
     span { display: grid; grid-template-columns: 1fr auto; gap: 0 16px; align-items: center }
     p { inset: auto 0 0; border-left: 4px solid #e55 }
-    b { grid-row: span 2; padding: 12px 24px; border-radius: 8px; color: #1b1503; background: #f4c550 }
+    b { grid-row: span 2; min-width: 5.5em; padding: 12px; text-align: center; border-radius: 8px; color: #1b1503; background: #f4c550 }
     button:hover { cursor: pointer; filter: brightness(1.05) }
     :focus-visible b { outline: 2px solid CanvasText; outline-offset: 2px }
     i { pointer-events: none; transition: color 1ms, text-shadow 1ms; text-shadow: ${COLORS.map((name) => `0 0 var(--switchyard-${name}, red)`)}; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;

@@ -216,3 +216,16 @@ test('twenty in view that are called at once all answer, six at a time', async (
   await untilStatus(page, 'ready', 3);
   assert.equal(await page.locator('iframe').count(), 6);
 });
+
+test('the Start button keeps its size and place while the app loads', async (t) => {
+  const { page } = await visitHost(t, SCRIPT + mocked(), { files });
+  const action = page.locator('switch-yard b');
+  const before = await action.boundingBox();
+  // The mock is ready at once, so this measures before it can answer.
+  const loading = await action.evaluate((/** @type {HTMLElement} */ action) => {
+    action.click();
+    const { x, width } = action.getBoundingClientRect();
+    return [action.textContent, x, width];
+  });
+  assert.deepEqual(loading, ['Loading…', before?.x, before?.width]);
+});
