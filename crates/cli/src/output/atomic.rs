@@ -22,7 +22,7 @@ pub(super) fn replace<T>(path: &Path, fill: impl FnOnce(&File) -> io::Result<T>)
     }
     let written = fill(&file).and_then(|result| {
         // A network file system may report a full disk only now.
-        file.sync_all()?;
+        file.sync_all().or_else(ignore_unsupported)?;
         fs::rename(&aside, &place).map(|()| result)
     });
     if written.is_err() {
@@ -30,6 +30,15 @@ pub(super) fn replace<T>(path: &Path, fill: impl FnOnce(&File) -> io::Result<T>)
     }
     interrupt::removes(None);
     written
+}
+
+/// On macOS, syncing uses `F_FULLFSYNC`, which most SMB servers don't support. The file has still been written.
+fn ignore_unsupported(error: io::Error) -> io::Result<()> {
+    #[cfg(unix)]
+    if error.raw_os_error() == Some(libc::ENOTSUP) {
+        return Ok(());
+    }
+    Err(error)
 }
 
 /// Creates a temporary file with an unused name in the same folder as `place`.
@@ -41,5 +50,16 @@ fn temporary_beside(place: &Path) -> io::Result<(PathBuf, File)> {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => number = number.wrapping_add(1),
             made => return Ok((path, made?)),
         }
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_sync_that_is_unsupported_may_fail() {
+        let is_ignored = |code| ignore_unsupported(io::Error::from_raw_os_error(code)).is_ok();
+        assert_eq!([libc::ENOTSUP, libc::ENOSPC, libc::EIO].map(is_ignored), [true, false, false]);
     }
 }
