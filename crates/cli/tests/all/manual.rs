@@ -110,6 +110,11 @@ fn completion_scripts_are_generated() {
         assert_eq!((said.code, &*said.err), (0, ""));
         assert!(said.out.contains(mark) && said.out.contains("compare"), "{shell}");
     }
+}
+
+#[cfg(unix)]
+#[test]
+fn bash_completes_a_command() {
     let script = scratch("switchyard.bash");
     std::fs::write(&script, switchyard(&["completions", "bash"]).out).unwrap();
     let asks = "source \"$0\"; COMP_WORDS=(switchyard comp); COMP_CWORD=1; _switchyard switchyard comp switchyard; echo \"${COMPREPLY[*]}\"";

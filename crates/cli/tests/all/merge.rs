@@ -1,6 +1,7 @@
 //! Tests that `switchyard merge` reproduces a local run byte for byte and rejects bad shards, and tests the
 //! output of `--submit`.
 
+#[cfg(unix)]
 use std::process::Command;
 
 use crate::common::{error_in, file, scratch, switchyard};
@@ -95,6 +96,7 @@ fn damaged_shards_are_refused_with_their_line() {
 }
 
 /// The script runs unchanged with the environment that Slurm gives each array task.
+#[cfg(unix)]
 #[test]
 fn the_script_for_slurm_does_what_a_local_run_does() {
     let folder = scratch("slurm array");
@@ -118,6 +120,7 @@ fn the_script_for_slurm_does_what_a_local_run_does() {
 
 /// Outside Slurm, the script submits itself and a merge job that runs once all tasks succeed. The test uses a
 /// fake sbatch.
+#[cfg(unix)]
 #[test]
 fn the_script_submits_itself_and_the_merge() {
     let folder = scratch("slurm submission");
@@ -150,6 +153,7 @@ fn the_script_submits_itself_and_the_merge() {
 }
 
 /// Runs the command of each pod in the Indexed Job. A pod's log is its shard.
+#[cfg(unix)]
 #[test]
 fn the_pods_of_the_job_do_what_a_local_run_does() {
     let said =
