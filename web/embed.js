@@ -29,7 +29,7 @@
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: var(--ink) }
     button { background: var(--ground) }
-    :host(:not([theme])) :is(div > button, span) { background: #8881; backdrop-filter: blur(24px) }
+    :host(:not([theme])) :is(div > button, span) { background: #8881; -webkit-backdrop-filter: blur(24px); backdrop-filter: blur(24px) }
     .light > :not(figure) { --ink: #1a2230; --ground: #f6f7f9; --bar: #fff }
     .dark > :not(figure) { --ink: #e9eef6; --ground: #090c13; --bar: #121a28 }
     img { top: 68px; height: calc(100% - 68px); object-fit: cover }

@@ -1,8 +1,10 @@
 // What Safari needs, according to its source. These tests imitate it in Chromium.
 
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { Frames } from '../../web/shell/hero/frames.mjs';
+import { CHECKOUT, readFolder } from '../../xtask/publish/files.mjs';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -40,6 +42,13 @@ test('pickers open and copying begins within the click, for HTML and for painted
   for (const name of ['Choose files', 'Choose a folder']) await visited.press(name);
   assert.deepEqual(await page.evaluate(() => Reflect.get(window, 'callsInClicks')), ['clipboard', 'clipboard', 'picker', 'picker']);
   assertNoErrors(visited);
+});
+
+test('every style that Safari 17.6 needs a prefix for has one', () => {
+  const declarations = /(?<![\w-])(?:backdrop-filter|user-select): [^;}]*[^;}\s]/g;
+  const missing = [...readFolder(join(CHECKOUT, 'web'))].flatMap(([name, bytes]) => String(bytes).split('\n').flatMap((line) =>
+    (line.match(declarations) ?? []).filter((declaration) => !line.includes(`-webkit-${declaration}`)).map((declaration) => `${name}: ${declaration}`)));
+  assert.deepEqual(missing, []);
 });
 
 test('Back undoes nothing although the time origin moves', async (t) => {
