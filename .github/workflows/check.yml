@@ -30,13 +30,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [macos-15, windows-2025]
+        os: [macos-26, windows-2025]
     runs-on: ${{ matrix.os }}
     # Until these have been seen to pass, a failure doesn't hold back a change or a release.
     continue-on-error: true
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: rustup toolchain install --no-self-update
@@ -44,14 +44,14 @@ jobs:
 
   # This job has never run.
   safari:
-    runs-on: macos-15
+    runs-on: macos-26
     continue-on-error: true
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: rustup toolchain install --no-self-update
@@ -87,14 +87,14 @@ jobs:
       - name: Free disk space by removing the runner's Android and .NET SDKs
         if: runner.environment == 'github-hosted'
         run: rm -rf /unused/android/* /unused/dotnet/* && df -h .
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: /usr/local/cargo/registry
           key: check-${{ hashFiles('Cargo.lock') }}
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: rustup toolchain install --no-self-update
