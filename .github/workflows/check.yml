@@ -42,7 +42,7 @@ jobs:
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask test
 
-  # This job has never run.
+  # This job has never run. The runner has the latest Safari, so it says nothing about the oldest that we support.
   safari:
     runs-on: macos-26
     continue-on-error: true

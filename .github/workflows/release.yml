@@ -57,6 +57,11 @@ jobs:
             exit 1
           fi
           "$PROGRAM" run traces/scenarios/leader-lost.json
+      - name: Check that it creates a file, and replaces it
+        run: |
+          "$PROGRAM" convert traces/sample/jobs.txt -o out.csv
+          "$PROGRAM" convert traces/sample/jobs.txt -o out.csv
+          test -s out.csv
       - name: Pack
         run: |
           name="switchyard-$TARGET"
