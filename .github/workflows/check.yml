@@ -1,5 +1,4 @@
-# Runs the gate on pull requests and on main, and the full check every night. The Release workflow calls it for the
-# release check, which includes the full one.
+# Runs the gate on pull requests and on main. Runs the release check every night, and for the Release workflow.
 name: Check
 
 on:
@@ -17,7 +16,7 @@ on:
   workflow_dispatch:
     inputs:
       release:
-        description: Run the release check instead of the full check
+        description: Run the release check instead of the gate
         type: boolean
         default: false
 
@@ -66,7 +65,7 @@ jobs:
         # Parts that share a build share a job.
         parts:
           - lint
-          - rust package python${{ inputs.release && ' hosts' || '' }}
+          - rust package python${{ (inputs.release || github.event_name == 'schedule') && ' hosts' || '' }}
           - browser
     runs-on: ubuntu-24.04
     # As root on Debian, xtask installs Python, the browsers, and Hugo. Ubuntu ships its browsers only as snaps.
@@ -78,10 +77,10 @@ jobs:
         - /usr/local/lib/android:/unused/android
         - /usr/share/dotnet:/unused/dotnet
     # A cold release check takes three hours on two cores, which is what a private repository gets.
-    timeout-minutes: ${{ inputs.release && 300 || 150 }}
+    timeout-minutes: ${{ (inputs.release || github.event_name == 'schedule') && 300 || 150 }}
     env:
       CARGO_INCREMENTAL: 0
-      TIER: ${{ inputs.release && '--release' || (github.event_name == 'pull_request' || github.event_name == 'push') && '--gate' || '--all' }}
+      TIER: ${{ (inputs.release || github.event_name == 'schedule') && '--release' || '--gate' }}
     steps:
       # GitHub promises only 14 GB, which the build, the container and the browsers can exceed.
       - name: Free disk space by removing the runner's Android and .NET SDKs

@@ -98,7 +98,7 @@ pub fn trace_text(name: &str) -> String {
 }
 
 /// How many cases a random search draws, or how large a generated input is: `full` times `SWITCHYARD_TEST_SCALE`, rounded
-/// up. That defaults to 0.1. The full check sets it to 1, and a larger number gives a longer search.
+/// up. That defaults to 0.1. The release check sets it to 1, and a larger number gives a longer search.
 pub fn scaled(full: u32) -> u32 {
     let scale = env::var("SWITCHYARD_TEST_SCALE").map_or(Ok(0.1), |scale| scale.parse());
     let Some(scale) = scale.ok().filter(|&scale: &f64| scale > 0.0) else {
@@ -107,12 +107,12 @@ pub fn scaled(full: u32) -> u32 {
     (f64::from(full) * scale).ceil() as u32
 }
 
-/// The seeds of a random search that has `full` cases in the full check.
+/// The seeds of a random search that has `full` cases in the release check.
 pub fn seeds(full: u32) -> std::ops::Range<u64> {
     0..scaled(full).into()
 }
 
-/// Whether the searches are smaller than in the full check, so that they can't be expected to reach every rare case.
+/// Whether the searches are smaller than in the release check, so that they can't be expected to reach every rare case.
 pub fn is_short() -> bool {
     scaled(100) < 100
 }

@@ -39,13 +39,11 @@ xflags::xflags! {
         cmd docs {}
         /// Test the simulation and the app (needs only rustup and a C compiler)
         cmd test {
-            /// Run only these parts, by default with --all: lint, rust, package, python, browser or hosts
+            /// Run only these parts, by default with --gate: lint, rust, package, python, browser or hosts
             repeated parts: Part
             /// Run what every change must pass (also needs Node.js, Python and Chromium)
             optional --gate
-            /// Run the full check, with all browser tests and longer random searches
-            optional --all
-            /// Run the full check on the fully optimized site, plus installs, site builders and real processes
+            /// Run everything: longer random searches, all browser tests on the fully optimized site, and installs
             optional --release
             /// With --gate, leave out the tests that a plain `test` runs
             optional --skip-short

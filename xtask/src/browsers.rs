@@ -96,7 +96,7 @@ impl Requirement {
     }
 }
 
-/// The browsers that the full check tests in, separated by commas. Firefox and WebKit are only driven on Linux.
+/// The browsers that the release check tests in, separated by commas. Firefox and WebKit are only driven on Linux.
 pub(crate) fn chosen() -> String {
     let default = if cfg!(target_os = "linux") { BROWSERS.join(",") } else { "chromium".to_owned() };
     env::var("BROWSERS").ok().filter(|list| !list.is_empty()).unwrap_or(default)

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: the short check, the gate, the full check, the release check, or single parts of them.
+//! `cargo xtask test`: the short check, the gate, the release check, or single parts of them.
 
 mod compile;
 mod lint;

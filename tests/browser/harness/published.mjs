@@ -15,11 +15,11 @@ import { serveSite, SITE } from './server.mjs';
 /** Options of a test that an ordinary build can't pass. */
 export const PUBLISHED = { skip: !existsSync(join(SITE, 'manifest.json')) && 'needs the folder of "cargo xtask dist"' };
 
-/** Whether the site is packaged as for a release, and not as the quick build of the other checks. */
+/** Whether the site is packaged as for a release, and not as the gate's quick build. */
 export const IS_RELEASE = !PUBLISHED.skip && !manifest().quick;
-/** Options of a test that the gate leaves to the full check. Each feature keeps at least one test without them. */
-export const FULL = process.env.GATE === '1' ? { skip: 'only in the full check' } : {};
-/** Options of a test that only the release check runs. */
+/** Options of a test that the gate leaves to the release check. Each feature keeps at least one test without them. */
+export const FULL = process.env.GATE === '1' ? { skip: 'only in the release check' } : {};
+/** Options of a test that needs the fully optimized site, or takes very long. */
 export const RELEASE = { skip: !IS_RELEASE && 'only in the release check' };
 
 /** @type {Promise<string> | undefined} */

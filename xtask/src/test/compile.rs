@@ -143,7 +143,7 @@ mod tests {
         skipped.retain(|argument| *argument != "--skip");
         assert_eq!(filter("--test=raft", &rest), skipped);
         assert!(filter("--lib=raft", &rest).is_empty());
-        assert!(filter("--test=raft", &Plan::parse("--all --skip-short")).is_empty());
+        assert!(filter("--test=raft", &Plan::parse("--release --skip-short")).is_empty());
         assert!(filter("--test=raft", &Plan::parse("--gate")).is_empty());
     }
 }

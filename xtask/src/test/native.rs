@@ -74,7 +74,7 @@ fn run_once(executable: &Executable, tier: Tier, arguments: &[String], results: 
     let name = source.strip_prefix(paths::root()).unwrap_or(source).display();
     println!("Running {name}{}", if arguments.is_empty() { "" } else { " on third-party traces" });
     let mut test = command(path);
-    if tier >= Tier::Full && env::var_os(SCALE).is_none() {
+    if tier == Tier::Release && env::var_os(SCALE).is_none() {
         test.env(SCALE, "1");
     }
     let output =

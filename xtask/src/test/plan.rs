@@ -12,9 +12,7 @@ pub(super) enum Tier {
     Short,
     /// What every change has to pass.
     Gate,
-    /// Runs every night.
-    Full,
-    /// Tests what is published.
+    /// Tests what is published. It also runs every night.
     Release,
 }
 
@@ -23,8 +21,7 @@ impl Tier {
     const fn next(self) -> Option<(Self, &'static str)> {
         match self {
             Self::Short => Some((Self::Gate, "--gate")),
-            Self::Gate => Some((Self::Full, "--all")),
-            Self::Full => Some((Self::Release, "--release")),
+            Self::Gate => Some((Self::Release, "--release")),
             Self::Release => None,
         }
     }
@@ -69,14 +66,14 @@ const ADDITIONS: &[(Tier, Part, &str)] = &[
     (Tier::Gate, Part::Package, "packaging"),
     (Tier::Gate, Part::Python, "the Python tests"),
     (Tier::Gate, Part::Browser, "the size limits, and browser tests of each feature"),
-    (Tier::Full, Part::Lint, "the warnings of `cargo doc`"),
-    (Tier::Full, Part::Rust, "ten times as many cases in the longest random searches"),
-    (Tier::Full, Part::Browser, "the remaining browser tests, including those in Firefox and WebKit"),
+    (Tier::Release, Part::Lint, "the warnings of `cargo doc`"),
     (Tier::Release, Part::Lint, "Clippy on the command without its default features"),
+    (Tier::Release, Part::Rust, "ten times as many cases in the longest random searches"),
     (Tier::Release, Part::Rust, "the forecast's backtests on the Theta and Curie logs"),
     (Tier::Release, Part::Package, "installing the command with `cargo install`"),
     (Tier::Release, Part::Python, "building and installing the wheel with pip"),
     (Tier::Release, Part::Browser, "the fully optimized site and its size limits"),
+    (Tier::Release, Part::Browser, "the remaining browser tests, including those in Firefox and WebKit"),
     (Tier::Release, Part::Browser, "every lab in every layout, Next.js, Vite and Hugo"),
     (Tier::Release, Part::Hosts, "the faults on real hosts"),
 ];
@@ -92,19 +89,18 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    pub(crate) fn of(
-        args::Test { parts: named, gate, all, release, skip_short }: args::Test,
-    ) -> Outcome<Self> {
-        let tiers = [(release, Tier::Release), (all, Tier::Full), (gate, Tier::Gate)];
-        let mut tier =
-            tiers.into_iter().find(|(is_given, _)| *is_given).map_or(Tier::Short, |(_, tier)| tier);
+    pub(crate) fn of(args::Test { parts: named, gate, release, skip_short }: args::Test) -> Outcome<Self> {
+        let tier = if release {
+            Tier::Release
+        } else if gate || !named.is_empty() {
+            Tier::Gate
+        } else {
+            Tier::Short
+        };
         if skip_short && tier == Tier::Short {
-            return Err(Problem::new("--skip-short requires --all, --gate or --release."));
+            return Err(Problem::new("--skip-short requires --gate."));
         }
-        if tier == Tier::Short && !named.is_empty() {
-            tier = Tier::Full;
-        }
-        // The larger tiers run the same tests with longer searches, so they can't skip any.
+        // The release check runs the same tests with longer searches, so it can't skip any.
         Ok(Self { tier, skip_short: skip_short && tier == Tier::Gate, named })
     }
 
@@ -132,7 +128,7 @@ impl Plan {
 
     /// The browsers to test in, separated by commas.
     pub(super) fn browsers(&self) -> String {
-        if self.tier >= Tier::Full { browsers::chosen() } else { "chromium".to_owned() }
+        if self.is_release() { browsers::chosen() } else { "chromium".to_owned() }
     }
 
     /// Describes what the next larger check would add.
@@ -161,15 +157,12 @@ mod tests {
         for (line, tier, parts, leaves_out) in [
             ("", Tier::Short, "", true),
             ("--gate --skip-short", Tier::Gate, ordinary, true),
-            ("--all", Tier::Full, ordinary, true),
-            ("--skip-short --all", Tier::Full, ordinary, true),
             ("--release", Tier::Release, every, false),
-            ("--release --skip-short --all", Tier::Release, every, false),
-            ("browser lint", Tier::Full, "lint browser", true),
-            ("lint --all", Tier::Full, "lint", true),
+            ("--release --skip-short --gate", Tier::Release, every, false),
+            ("browser lint", Tier::Gate, "lint browser", true),
             ("browser --gate", Tier::Gate, "browser", true),
             ("browser --release", Tier::Release, "browser", false),
-            ("hosts", Tier::Full, "hosts", false),
+            ("hosts", Tier::Gate, "hosts", false),
         ] {
             let plan = Plan::parse(line);
             let selected: Vec<_> =

@@ -5,7 +5,7 @@
 
 use std::thread;
 
-use super::plan::{Part, Plan, Tier};
+use super::plan::{Part, Plan};
 use super::results::Results;
 use super::{compile, join, lint, native, prerequisites, site};
 use crate::problem::Outcome;
@@ -86,7 +86,7 @@ fn background_steps(plan: &Plan, has_programs: bool) -> Results {
     }
     if plan.has(Part::Lint) {
         lint::rust(plan.is_release(), &mut results);
-        if plan.tier >= Tier::Full {
+        if plan.is_release() {
             results.record(lint::rustdoc());
         }
     }

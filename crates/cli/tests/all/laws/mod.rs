@@ -1,6 +1,6 @@
 //! Laws that hold across the settings, tested on seeded random cases. `tests/laws.md` states them.
 //!
-//! `SWITCHYARD_TEST_SCALE=50` runs 50 times as many cases as the full check, and `SWITCHYARD` names another build of the command to test.
+//! `SWITCHYARD_TEST_SCALE=50` runs 50 times as many cases as the release check, and `SWITCHYARD` names another build of the command to test.
 
 mod advice;
 mod case;

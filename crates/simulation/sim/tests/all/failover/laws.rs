@@ -212,7 +212,7 @@ fn a_request_that_changes_nothing_moves_no_job() {
 fn switching_between_any_two_policies_keeps_the_invariants() {
     let policies = live_policies();
     let pairs = policies.iter().flat_map(|first| policies.iter().map(move |second| (*first, *second)));
-    // The full check tries every pair.
+    // The release check tries every pair.
     let step = 100_usize.div_ceil(seeds(100).count());
     for (seed, (first, second)) in (0..).zip(pairs).step_by(step) {
         let mut turns = [first, second].into_iter().cycle().skip(1);
