@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { downloadModule } from '../../web/shell/download.mjs';
 import { useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visit, visitReady } from './harness/visit.mjs';
 
@@ -40,5 +41,23 @@ test('while the module arrives, poster, title and true progress are there', asyn
   await page.evaluate(() => window.switchyardShell.loading.progress({ current: 6e6, total: 24e6 }));
   assert.equal(await page.textContent('#progress-text'), 'Loading 6.0 of 24.0 MB');
   await visited.keepPicture('loading');
+  await page.evaluate(() => window.switchyardShell.loading.progress({ current: 6e6, total: 0 }));
+  assert.equal(await page.textContent('#progress-text'), 'Loading 6.0 MB');
   assertNoErrors(visited);
+});
+
+test('a download of unstated size reports a total only if the server sends it uncompressed', async (t) => {
+  for (const [headers, total] of /** @type {[Record<string, string>, number][]} */ ([
+    [{ 'Content-Length': '8' }, 8],
+    [{ 'Content-Length': '3', 'Content-Encoding': 'gzip' }, 0],
+    [{}, 0],
+  ])) {
+    const fetched = t.mock.method(globalThis, 'fetch', async () => new Response(new Uint8Array(8), { headers }));
+    const onProgress = t.mock.fn();
+    const download = downloadModule({ path: 'app.wasm' }, { onProgress });
+    // Other files' tests run at the same time, and need the real one.
+    fetched.mock.restore();
+    await (await download).arrayBuffer();
+    assert.deepEqual(onProgress.mock.calls.at(-1)?.arguments, [{ current: 8, total }]);
+  }
 });

@@ -14,13 +14,15 @@ const GZIP_FIRST_BYTE = 0x1f;
 export async function downloadModule(file, { onProgress, onComplete, ...init }) {
   const response = await smallest(file, init);
   if (!response.ok || !response.body) throw new Error(`${file.path}: ${response.status} ${response.statusText}`);
-  const total = Number(response.headers.get('Content-Length')) || Number(file.bytes);
-  const bytes = Number(file.bytes) || total;
+  const length = Number(response.headers.get('Content-Length'));
+  // Only a packaged site states the module's size. Otherwise, it is unknown if the server compresses the module.
+  const bytes = Number(file.bytes) || (response.headers.has('Content-Encoding') ? 0 : length);
+  const total = length || bytes;
   let unpacked = 0;
   const count = new TransformStream({
     transform(chunk, controller) {
       unpacked += chunk.byteLength;
-      onProgress?.({ current: (total * unpacked) / bytes, total });
+      onProgress?.(bytes ? { current: (total * unpacked) / bytes, total } : { current: unpacked, total: 0 });
       controller.enqueue(chunk);
     },
     // Safari rejects `flush: undefined`.

@@ -11,12 +11,13 @@ const text = element('progress-text');
 const MEGABYTE = 1e6;
 
 /**
- * `current` of `total` bytes have arrived.
+ * `current` of `total` bytes have arrived. The total is 0 if it is unknown.
  * @param {{ current: number, total: number }} bytes
  */
 export function progress({ current, total }) {
   bar.value = total > 0 ? current / total : 0;
-  text.textContent = `Loading ${(current / MEGABYTE).toFixed(1)} of ${(total / MEGABYTE).toFixed(1)} MB`;
+  const ofTotal = total > 0 ? ` of ${(total / MEGABYTE).toFixed(1)}` : '';
+  text.textContent = `Loading ${(current / MEGABYTE).toFixed(1)}${ofTotal} MB`;
 }
 
 /** All is there; what is left can't be measured. */
