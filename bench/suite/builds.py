@@ -1,10 +1,10 @@
 """Times the builds that a new user starts with, each in a fresh clone."""
 
-import json
 import socket
 import tempfile
 import time
 from contextlib import closing
+from http import HTTPStatus
 from http.client import HTTPConnection
 from pathlib import Path
 
@@ -25,16 +25,16 @@ def serve(clone: Path, variables: dict[str, str]) -> Usage:
 
 
 def is_served(port: int) -> bool:
-    """Whether the app has replaced the waiting page."""
+    """Trunk opens its port after the first build, even if that failed."""
     try:
         with closing(HTTPConnection("127.0.0.1", port)) as connection:
-            connection.request("GET", "/.build/status")
-            status = json.load(connection.getresponse())
+            connection.request("GET", "/")
+            status = connection.getresponse().status
     except ConnectionError:
         return False
-    if status["state"] == "failed":
-        raise Failed(status["output"])
-    return bool(status["state"] == "ready")
+    if status != HTTPStatus.OK:
+        raise Failed("The page didn't build. Run `cargo xtask build` to see why.")
+    return True
 
 
 def dist(clone: Path, variables: dict[str, str]) -> Usage:

@@ -3,11 +3,6 @@
 /** @typedef {typeof import('./core.js')} Bindings */
 
 const GZIP_MARK = 0x1f;
-const POLL_MS = 1000;
-
-let reportBuilding = () => {};
-/** Resolves if a module has to wait for `cargo xtask serve` to build it. @type {Promise<void>} */
-export const whenBuilding = new Promise((resolve) => { reportBuilding = resolve; });
 
 export const IS_NODE = Boolean(globalThis.process?.versions?.node);
 
@@ -30,7 +25,8 @@ function loader(importBindings, url) {
   let loading;
   const load = async () => {
     // Browsers never retry a failed import, so the bindings wait until the module has started to arrive.
-    const response = url.protocol === 'file:' ? undefined : await fetchWhenBuilt(url);
+    const response = url.protocol === 'file:' ? undefined : await fetch(url);
+    if (response && !response.ok) throw new Error(`Failed to load ${url}: HTTP ${response.status}.`);
     const [bindings, module] = await Promise.all([importBindings(), open(url, response)]);
     await bindings.default({ module_or_path: module });
     return bindings;
@@ -42,16 +38,6 @@ function loader(importBindings, url) {
     });
     return loading;
   };
-}
-
-/** @param {URL} url @returns {Promise<Response>} */
-async function fetchWhenBuilt(url) {
-  const response = await fetch(url);
-  if (response.ok) return response;
-  if (!response.headers.has('Switchyard-Building')) throw new Error(`Failed to load ${url}: HTTP ${response.status}.`);
-  reportBuilding();
-  await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-  return fetchWhenBuilt(url);
 }
 
 /** @param {URL} url @param {Response} [response] none for a file on disk */

@@ -1,6 +1,5 @@
 // <switch-yard figure="…">. embed.js loads this module once a page has such an element. The engine lays out every frame.
 
-import { whenBuilding } from '../engine/load.js';
 import { Bar } from './bar.js';
 import { toHex } from './color.js';
 import { html } from './dom.js';
@@ -26,7 +25,6 @@ const LONG_SENTENCE = 125;
 
 const style = new CSSStyleSheet();
 style.replaceSync(STYLE);
-whenBuilding.then(() => style.insertRule('.loading::before { content: "This figure is still being built, and will appear here."; position: absolute; padding: 16px }'));
 const reducedMotion = matchMedia('(prefers-reduced-motion)');
 /** @type {Set<Figure>} */
 const figures = new Set();

@@ -1,6 +1,5 @@
 // Downloads and compiles the engine module when a worker first needs it. If that fails, the work waits for the visitor to retry.
 
-import { untilBuilt } from './building.mjs';
 import { downloadModule } from './download.mjs';
 import { make } from './make.mjs';
 import { keepModule } from './offline/register.mjs';
@@ -50,7 +49,6 @@ async function compileWithRetries() {
 }
 
 async function compile() {
-  await untilBuilt(FILE.path, 'the analysis tools');
   const bar = make('progress', { ariaLabel: 'Download progress' });
   const status = make('p', { id: 'engine-progress', role: 'status' }, 'Downloading the analysis tools…', bar);
   const timer = setTimeout(() => document.body.append(status), QUIET_MS);

@@ -2,7 +2,7 @@
 
 /**
  * What the build says about its files in the `data-` attributes of the script `#app`.
- * Only `cargo xtask dist` sets more than `module` and `bytes`.
+ * Only `cargo xtask dist` sets more than `module`.
  * @type {Partial<Record<'module' | 'bytes' | 'version' | 'gzip' | 'worker' | 'classroom' | 'megabytes' | 'engineModule' | 'engineBytes' | 'engineGzip' | 'engineWorker', string>>}
  */
 export const build = { ...globalThis.document?.getElementById('app')?.dataset };

@@ -10,11 +10,12 @@ import { fileURLToPath } from 'node:url';
 export const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
+ * Leaves out hidden files, such as `.DS_Store` and Trunk's lock.
  * @param {string} folder
  * @returns {Files}
  */
 export function readFolder(folder, prefix = '') {
-  return new Map(readdirSync(folder, { withFileTypes: true }).filter(({ name }) => name !== '.DS_Store').flatMap((entry) => {
+  return new Map(readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith('.')).flatMap((entry) => {
     const [path, name] = [join(folder, entry.name), prefix + entry.name];
     return entry.isDirectory() ? [...readFolder(path, `${name}/`)] : [[name, readFileSync(path)]];
   }));

@@ -11,19 +11,19 @@ xflags::xflags! {
     /// Build, serve and test Switchyard. The first build takes several minutes.
     /// Set CARGO_TARGET_DIR to choose where build artifacts are kept.
     cmd xtask {
-        /// Build and serve the site, and rebuild it when files change
+        /// Build and serve the site with Trunk, and rebuild it when files change
         cmd serve {
             /// Port to serve on at 127.0.0.1 [default: 8080]
             optional --port number: NonZeroU16
             /// Optimize as for publishing (slower to build, but smaller and faster)
             optional --release
         }
-        /// Build the site into dist/
+        /// Build the site into dist/ with Trunk
         cmd build {
             /// Optimize as for publishing
             optional --release
         }
-        /// Build the JavaScript library into dist/engine/
+        /// Build only the JavaScript library, into dist/engine/
         cmd engine {
             /// Optimize as for publishing
             optional --release
@@ -63,6 +63,8 @@ xflags::xflags! {
         }
         /// Check the repository's conventions
         cmd tidy {}
+        /// Add the parts that load on demand to the site (run by Trunk)
+        cmd post-build {}
     }
 }
 

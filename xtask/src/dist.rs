@@ -5,14 +5,13 @@ use std::process::Command;
 
 use crate::problem::Outcome;
 use crate::run::{command, run, step};
-use crate::{build, docs, engine, node, page, paths, serve, size};
+use crate::{docs, folders, node, paths, size, trunk};
 
 /// Builds and packages the site, then checks its size. `url` is where it will be hosted.
 pub(crate) fn dist(url: Option<&str>) -> Outcome {
     // Do this first, so that a failure doesn't waste a long build.
     node::ensure_packages()?;
-    build::build(true)?;
-    engine::build(true)?;
+    trunk::build(true, &paths::site())?;
     package(url.map(|url| format!("--url={url}")).as_deref())?;
     size::size()?;
     pack_for_npm(&paths::site())?;
@@ -23,22 +22,20 @@ pub(crate) fn dist(url: Option<&str>) -> Outcome {
 /// Packages the development build. It leaves `dist/` as it is, so `serve` can keep running.
 pub(crate) fn quick(url: Option<&str>) -> Outcome {
     node::ensure_packages()?;
-    if !is_up_to_date(&paths::site()) {
-        build::build(false)?;
-        engine::build(false)?;
-    }
+    let site = paths::target().join("unpackaged");
+    trunk::build(false, &site)?;
     let folder = paths::target().join("quick");
     step("Bundling and compressing", || {
-        page::replace_folder(&folder, |next| {
+        folders::replace(&folder, |next| {
             // Only the full folder has brotli copies, and it is just an intermediate step here.
-            run(publish(&next.join("full"))
+            run(publish(&site, &next.join("full"))
                 .args(["--quick", "--quality=0", "--minimal"])
                 .arg(next.join("switchyard"))
                 .args(url.map(|url| format!("--url={url}"))))
         })
     })?;
     pack_for_npm(&folder.join("full"))?;
-    page::remove(&folder.join("full"))?;
+    folders::remove(&folder.join("full"))?;
     println!(
         "\nCopy {} to any static host. See docs/embed/hosting.md for details.",
         folder.join("switchyard").display()
@@ -47,34 +44,30 @@ pub(crate) fn quick(url: Option<&str>) -> Outcome {
     Ok(())
 }
 
-/// Whether `site` is a build of the current sources that has every module, and hasn't been packaged yet.
-fn is_up_to_date(site: &Path) -> bool {
-    let built = site.join("index.html").metadata().and_then(|metadata| metadata.modified()).ok();
-    built >= serve::newest(&paths::root())
-        && [page::WORKER, "engine"].iter().all(|part| site.join(part).is_dir())
-}
-
 fn pack_for_npm(published: &Path) -> Outcome {
     step("Packing the npm package", || {
         run(command("node").arg("xtask/publish/npm.mjs").arg(published).arg(paths::target().join("npm")))
     })
 }
 
-/// The command that writes the published form of the built site to a new folder.
-fn publish(folder: &Path) -> Command {
+/// The command that writes the published form of `site` to a new folder.
+fn publish(site: &Path, folder: &Path) -> Command {
     let mut node = command("node");
-    node.arg("xtask/publish/main.mjs").arg(paths::site()).arg(folder);
+    node.arg("xtask/publish/main.mjs").arg(site).arg(folder);
     node
 }
 
 /// Replaces the site that was just built by its published form. `option` is for `xtask/publish/main.mjs`.
 pub(crate) fn package(option: Option<&str>) -> Outcome {
     let site = paths::site();
+    // Trunk's hook only warns if the manual fails.
     docs::build(&site.join("manual"))?;
     package_into(&site, option)
 }
 
 /// Replaces `folder` by the published form of the built site.
 pub(crate) fn package_into(folder: &Path, option: Option<&str>) -> Outcome {
-    step("Bundling and compressing", || page::replace_folder(folder, |next| run(publish(next).args(option))))
+    step("Bundling and compressing", || {
+        folders::replace(folder, |next| run(publish(&paths::site(), next).args(option)))
+    })
 }

@@ -2,15 +2,14 @@
 
 mod html;
 mod links;
-pub(crate) mod mdbook;
 
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::{fs, io};
 
-use crate::paths;
 use crate::problem::{Outcome, Problem};
 use crate::run::{command, run, step};
+use crate::{folders, install, paths};
 
 /// Builds the manual beside the page.
 pub(crate) fn docs() -> Outcome {
@@ -22,12 +21,12 @@ pub(crate) fn docs() -> Outcome {
 
 /// Builds the manual into `folder`, replacing it. The manual links to the app if that is in the parent folder.
 pub(crate) fn build(folder: &Path) -> Outcome {
-    let mdbook = mdbook::ensure()?;
+    let mdbook = install::MDBOOK.ensure()?;
     let failed =
         |error| Problem::new(format!("Failed to build the manual in {}: {error}.", folder.display()));
     step("Building the manual", || {
         let source = paths::target().join("manual-source");
-        gather(&paths::root(), &source).map_err(failed)?;
+        gather(&paths::root(), &source)?;
         run(command(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(folder))?;
         let pages = finish(folder).map_err(failed)?;
         let dead = links::dead(&pages, |path| folder.join(path).exists());
@@ -39,26 +38,18 @@ pub(crate) fn build(folder: &Path) -> Outcome {
 }
 
 /// Copies the docs and the page's fonts and icon into the single source folder that `mdbook` needs.
-fn gather(root: &Path, source: &Path) -> io::Result<()> {
-    if source.exists() {
-        fs::remove_dir_all(source)?;
+fn gather(root: &Path, source: &Path) -> Outcome {
+    folders::remove(source)?;
+    for (from, to) in [
+        ("docs", "docs"),
+        ("docs/theme", "theme"),
+        ("crates/page/panels/fonts", "theme/fonts"),
+        ("assets/icons/icon.svg", "theme/favicon.svg"),
+        ("book.toml", "book.toml"),
+    ] {
+        folders::copy(&root.join(from), &source.join(to))?;
     }
-    copy(&root.join("docs"), &source.join("docs"))?;
-    fs::rename(source.join("docs/theme"), source.join("theme"))?;
-    copy(&root.join("crates/page/panels/fonts"), &source.join("theme/fonts"))?;
-    copy(&root.join("assets/icons/icon.svg"), &source.join("theme/favicon.svg"))?;
-    copy(&root.join("book.toml"), &source.join("book.toml"))
-}
-
-fn copy(from: &Path, to: &Path) -> io::Result<()> {
-    if !from.is_dir() {
-        return fs::copy(from, to).map(drop);
-    }
-    fs::create_dir_all(to)?;
-    fs::read_dir(from)?.try_for_each(|entry| {
-        let name = entry?.file_name();
-        copy(&from.join(&name), &to.join(&name))
-    })
+    folders::remove(&source.join("docs/theme"))
 }
 
 /// Postprocesses the generated pages and returns them by name.

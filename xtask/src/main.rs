@@ -9,25 +9,25 @@ mod apt;
 mod args;
 mod bench;
 mod browsers;
-mod build;
 mod dist;
 mod docs;
-mod engine;
+mod folders;
+mod install;
+mod modules;
 mod node;
 mod package;
-mod page;
 mod paths;
+mod post_build;
 mod problem;
-mod progress;
 mod python;
 mod real_hosts;
 mod run;
-mod serve;
 mod size;
 mod skipped;
 mod test;
 mod tidy;
 mod tools;
+mod trunk;
 #[cfg(test)]
 mod workspace_tests;
 mod wrapper;
@@ -59,13 +59,14 @@ fn main() -> ExitCode {
 
 fn perform(task: Task) -> Outcome {
     match task {
-        Task::Build(options) => build::build(options.release).map(|_| ()),
-        Task::Serve(options) => serve::serve(options.port.map_or(serve::PORT, u16::from), options.release),
+        Task::Build(options) => trunk::build(options.release, &paths::site()),
+        Task::Serve(options) => trunk::serve(options.port.map_or(trunk::PORT, u16::from), options.release),
         Task::Dist(options) => {
             let url = options.url.as_ref().map(|url| url.0.as_str());
             if options.quick { dist::quick(url) } else { dist::dist(url) }
         }
-        Task::Engine(options) => engine::build(options.release),
+        Task::Engine(options) => modules::library(options.release),
+        Task::PostBuild(_) => post_build::post_build(),
         Task::Docs(_) => docs::docs(),
         Task::Bench(_) => bench::bench(&[]),
         Task::Measure(_) => bench::measure(),

@@ -6,7 +6,7 @@ use std::{env, fs};
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, command, low_priority, run, step};
-use crate::{apt, package, page, paths};
+use crate::{apt, folders, package, paths};
 
 pub(crate) const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 const REQUIREMENTS: &str = "crates/python/requirements-check.txt";
@@ -28,11 +28,8 @@ pub(crate) fn test() -> Outcome {
 /// Runs the same tests with a native module that is already built, laid out as in the wheel.
 pub(crate) fn test_module(module: &Path) -> Outcome {
     test_installed(|folder| {
-        page::copy_folder(&paths::root().join("crates/python/python"), folder)?;
-        let copied = fs::copy(module, folder.join("switchyard/_native.abi3.so"));
-        copied
-            .map(drop)
-            .map_err(|error| Problem::new(format!("Failed to copy {}: {error}.", module.display())))
+        folders::copy(&paths::root().join("crates/python/python"), folder)?;
+        folders::copy(module, &folder.join("switchyard/_native.abi3.so"))
     })
 }
 
@@ -59,13 +56,11 @@ fn test_installed(install: impl FnOnce(&Path) -> Outcome) -> Outcome {
 
 fn install_wheel(folder: &Path) -> Outcome {
     step("Building and installing the wheel", || {
-        let search = env::var_os("PATH").unwrap_or_default();
-        let search = env::join_paths([programs()].into_iter().chain(env::split_paths(&search)));
         let mut pip = tool("pip");
         pip.args(["install", "--no-build-isolation", "--no-deps", "--no-index", "--target"])
             .arg(folder)
             .arg(".");
-        pip.env("PATH", search.map_err(|error| Problem::new(format!("Failed to extend PATH: {error}.")))?);
+        pip.env("PATH", paths::search_first(programs())?);
         run(package::build_unoptimized(&mut pip).env("MATURIN_PEP517_ARGS", "--profile dev"))
     })
 }

@@ -5,10 +5,11 @@ use std::io::{BufRead, BufReader, ErrorKind};
 use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::{Mutex, PoisonError};
+use std::thread::ScopedJoinHandle;
 use std::time::Instant;
 
+use crate::paths;
 use crate::problem::{Outcome, Problem};
-use crate::{paths, tools};
 
 /// The completed steps and their durations in seconds.
 static STEPS: Mutex<Vec<(String, u64)>> = Mutex::new(Vec::new());
@@ -47,14 +48,6 @@ pub(crate) fn cargo(arguments: &[&str]) -> Command {
     command
 }
 
-/// A `cargo` build for WebAssembly whose result doesn't depend on where it runs. Either variable would turn off the
-/// incremental compilation that `Cargo.toml` asks for, which makes the quick build larger than its size limit.
-pub(crate) fn wasm_cargo(arguments: &[&str]) -> Command {
-    let mut command = cargo(arguments);
-    command.args(["--target", tools::WASM]).env_remove("CI").env_remove("CARGO_INCREMENTAL");
-    command
-}
-
 /// A command that leaves the CPU to other steps while they need it.
 pub(crate) fn low_priority(program: impl AsRef<OsStr>) -> Command {
     if cfg!(windows) {
@@ -89,6 +82,18 @@ pub(crate) fn run(command: &mut Command) -> Outcome {
     wait(command, child)
 }
 
+/// Replaces this process with the command where the system can, so that stopping xtask stops the command too.
+pub(crate) fn run_instead(command: &mut Command) -> Outcome {
+    cfg_select! {
+        unix => {
+            println!("$ {}", spelled(command));
+            let error = std::os::unix::process::CommandExt::exec(command);
+            Err(not_run(command, &error))
+        }
+        _ => run(command),
+    }
+}
+
 /// Runs a command to completion, printing each line of standard output and passing it to `read`.
 pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> Outcome {
     let mut child = spawn(command.stdout(Stdio::piped()))?;
@@ -108,31 +113,6 @@ pub(crate) fn spawn(command: &mut Command) -> Outcome<Child> {
     command.spawn().map_err(|error| not_run(command, &error))
 }
 
-/// A process that runs alongside other steps, and is stopped when this is dropped.
-pub(crate) struct Background(Child);
-
-impl Background {
-    pub(crate) fn start(command: &mut Command) -> Outcome<Background> {
-        spawn(command).map(Background)
-    }
-
-    /// Waits for it to end, which it must do successfully.
-    pub(crate) fn finish(mut self) -> Outcome {
-        match self.0.wait() {
-            Ok(status) if status.success() => Ok(()),
-            _ => Err(Problem::new("A build in the background failed. See its output above.")),
-        }
-    }
-}
-
-impl Drop for Background {
-    fn drop(&mut self) {
-        // It has usually ended by now, so errors say nothing.
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
-
 /// Waits for the process of this command, which must succeed.
 pub(crate) fn wait(command: &Command, mut child: Child) -> Outcome {
     let status = child.wait().map_err(|error| not_run(command, &error))?;
@@ -140,6 +120,11 @@ pub(crate) fn wait(command: &Command, mut child: Child) -> Outcome {
         return Ok(());
     }
     Err(failed(command, status))
+}
+
+/// Waits for a thread, and passes on its panic.
+pub(crate) fn join<T>(thread: ScopedJoinHandle<'_, T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 /// A program's trimmed output, or `None` if it is missing or fails.

@@ -1,8 +1,8 @@
 //! `cargo xtask size`: measures the download size, breaks it down and checks it against the budget.
 
 use crate::problem::{Outcome, Problem};
-use crate::run::{command, run};
-use crate::{build, dist, node, paths};
+use crate::run::{cargo, command, run};
+use crate::{dist, node, paths};
 
 /// Measures the published site, and fails if a first visit exceeds the size budget.
 pub(crate) fn size() -> Outcome {
@@ -21,6 +21,5 @@ pub(crate) fn size() -> Outcome {
 /// Prints the module's size by crate.
 pub(crate) fn crates() -> Outcome {
     let module = paths::target().join("wasm32-unknown-unknown/wasm-published/switchyard-app.wasm");
-    build::compile_bindgen()?;
-    run(command(build::bindgen()).arg("--sizes").arg(module))
+    run(cargo(&["bindgen", "--sizes"]).arg(module))
 }

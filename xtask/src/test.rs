@@ -9,7 +9,6 @@ mod results;
 mod schedule;
 mod site;
 
-use std::thread;
 use std::time::Instant;
 
 use crate::problem::Outcome;
@@ -39,8 +38,4 @@ pub(crate) fn test(plan: &Plan) -> Outcome {
     }
     println!("\n{}", results.verdict()?);
     Ok(())
-}
-
-fn join<T>(thread: thread::ScopedJoinHandle<'_, T>) -> T {
-    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }

@@ -1,27 +1,28 @@
 //! Wraps rustc, to give single targets the options that a Cargo profile can only give to whole packages.
 
-use std::env;
 use std::ffi::OsString;
+use std::path::Path;
 use std::process::{Command, ExitCode};
+use std::{env, fs};
 
 use crate::problem::{Outcome, Problem};
 
-/// Tells xtask that Cargo started it in place of rustc.
-const MARKER: &str = "SWITCHYARD_WRAP_RUSTC";
-
-/// Makes this Cargo command compile the workspace's crates through xtask.
-pub(crate) fn enable(cargo: &mut Command) -> Outcome {
+/// Makes Cargo compile the workspace's crates through xtask, in this command and in those that it starts.
+pub(crate) fn enable(command: &mut Command) -> Outcome {
     let xtask =
         env::current_exe().map_err(|error| Problem::new(format!("Failed to find xtask: {error}.")))?;
-    cargo.env("RUSTC_WORKSPACE_WRAPPER", xtask).env(MARKER, "1");
+    // Unlike `RUSTC_WORKSPACE_WRAPPER`, this variable yields to the aliases in `.cargo/config.toml`.
+    command.env("CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER", xtask).env_remove("RUSTC_WORKSPACE_WRAPPER");
     Ok(())
 }
 
 /// Runs rustc if this process is the wrapper, and otherwise returns `None`.
 pub(crate) fn run_rustc() -> Option<ExitCode> {
-    env::var_os(MARKER)?;
     let mut arguments = env::args_os().skip(1);
-    match Command::new(arguments.next()?).args(adjust(arguments.collect())).status() {
+    let rustc =
+        arguments.next().filter(|program| Path::new(program).file_stem() == Some("rustc".as_ref()))?;
+    let arguments: Vec<_> = arguments.collect();
+    match Command::new(rustc).args(&arguments).args(added_option(&arguments)).status() {
         Ok(status) if status.success() => return Some(ExitCode::SUCCESS),
         Ok(status) if status.code().is_some() => {}
         Ok(status) => eprintln!("error: rustc was killed ({status})."),
@@ -30,35 +31,43 @@ pub(crate) fn run_rustc() -> Option<ExitCode> {
     Some(ExitCode::FAILURE)
 }
 
-fn adjust(mut arguments: Vec<OsString>) -> Vec<OsString> {
-    if arguments.contains(&"--test".into()) {
+fn added_option(arguments: &[OsString]) -> Option<&'static str> {
+    // Cargo passes `@FILE`, with one argument per line, if the command line is too long for the system, as on Windows.
+    let file =
+        arguments.iter().find_map(|argument| fs::read_to_string(argument.to_str()?.strip_prefix('@')?).ok());
+    let has = |wanted: &str| {
+        arguments.contains(&wanted.into())
+            || file.iter().flat_map(|text| text.lines()).any(|line| line == wanted)
+    };
+    if has("--test") {
         // Most tests take far longer to optimize than to run. Of several levels, rustc uses the last.
-        arguments.push("-Copt-level=0".into());
-    } else if arguments.contains(&"lto=fat".into()) {
+        Some("-Copt-level=0")
+    } else if has("lto=fat") {
         // Even at level "z", link-time optimization inlines freely into the crates that were compiled for speed. This is
         // LLVM's threshold for that level.
-        arguments.push("-Cllvm-args=-inline-threshold=5".into());
+        Some("-Cllvm-args=-inline-threshold=5")
+    } else {
+        None
     }
-    arguments
 }
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used)]
     use super::*;
 
-    fn adjusted(line: &str) -> Vec<OsString> {
-        adjust(line.split(' ').map(Into::into).collect())
-    }
-
     #[test]
-    fn only_link_time_optimization_inlines_less() {
-        assert_eq!(adjusted("-C lto=off"), ["-C", "lto=off"]);
-        assert_eq!(adjusted("-C lto=fat"), ["-C", "lto=fat", "-Cllvm-args=-inline-threshold=5"]);
-    }
-
-    #[test]
-    fn only_tests_lose_their_optimization() {
-        assert_eq!(adjusted("lib.rs -Copt-level=s"), ["lib.rs", "-Copt-level=s"]);
-        assert_eq!(adjusted("--test -Copt-level=s"), ["--test", "-Copt-level=s", "-Copt-level=0"]);
+    fn tests_and_link_time_optimization_get_an_option_even_from_a_file() {
+        let file = env::temp_dir().join(format!("switchyard-arguments-{}", std::process::id()));
+        for (line, expected) in [
+            ("lib.rs -C lto=off -Copt-level=s", None),
+            ("-C lto=fat", Some("-Cllvm-args=-inline-threshold=5")),
+            ("--test -Copt-level=s", Some("-Copt-level=0")),
+        ] {
+            assert_eq!(added_option(&Vec::from_iter(line.split(' ').map(Into::into))), expected, "{line}");
+            fs::write(&file, line.replace(' ', "\n")).unwrap();
+            assert_eq!(added_option(&[format!("@{}", file.display()).into()]), expected, "{line} in a file");
+        }
+        fs::remove_file(file).unwrap();
     }
 }

@@ -1,6 +1,5 @@
 // Loads the zip reader when the first zip is opened.
 
-import { untilBuilt } from '../building.mjs';
 import { make } from '../make.mjs';
 
 /** @typedef {import('../../unzip/main.mjs').Entry} Entry */
@@ -8,7 +7,6 @@ import { make } from '../make.mjs';
 /** Rejects with a sentence for the user. @param {Blob} zip */
 export async function listZip(zip) {
   if (!window.switchyardUnzip) {
-    await untilBuilt('unzip.js', 'the zip reader');
     await new Promise((done) => document.head.append(make('script', { src: 'unzip.js', className: 'data', onload: done, onerror: done })));
   }
   if (!window.switchyardUnzip) throw new Error('Couldn’t download unzip.js. Try again, or extract the zip and drop its folder.');

@@ -1,6 +1,5 @@
 // The dialog that exports a picture of the scene, or a clip of the last action.
 
-import { untilBuilt } from '../building.mjs';
 import { button, buttons, field, hint, MAIN, say, showDialog } from '../classroom/widgets.mjs';
 import { make } from '../make.mjs';
 import { download } from '../save.mjs';
@@ -120,9 +119,8 @@ async function saveClip(name, canvas, { format, seconds, hasCaptions }, signal, 
 /** A classic script also loads in a sandbox and from disk. */
 async function loadEncoders() {
   if (!window.switchyardEncoders) {
-    await untilBuilt('encoders.js', 'the video encoders');
     await new Promise((done) => document.head.append(make('script', { src: 'encoders.js', className: 'data', onload: done, onerror: done })));
   }
   if (window.switchyardEncoders) return window.switchyardEncoders;
-  throw new Error(`The encoder didn’t load. ${build.worker ? 'Check your connection, and try again.' : 'Check the output of cargo xtask serve.'}`);
+  throw new Error(`The encoder didn’t load. ${build.worker ? 'Check your connection, and try again.' : 'It needs Node.js. Check the output of the build.'}`);
 }

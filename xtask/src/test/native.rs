@@ -5,10 +5,10 @@ use std::{env, thread};
 
 use super::compile::{Executable, compile, test_cargo};
 use super::results::{Results, require_tests};
-use super::{Plan, Tier, join};
+use super::{Plan, Tier};
 use crate::paths;
 use crate::problem::{Outcome, Problem};
-use crate::run::{command, run_reading, step};
+use crate::run::{command, join, run_reading, step};
 use crate::skipped::{self, Skipped};
 
 /// Multiplies the size of random searches and generated inputs (`tests/data/lib.rs`).

@@ -3,7 +3,7 @@
 use super::plan::{Part, Plan};
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, step};
-use crate::{apt, browsers, docs, node, paths, python};
+use crate::{apt, browsers, install, node, paths, python};
 
 /// A program whose tests are skipped without it, its version argument, and its package.
 type Optional = (&'static str, &'static str, &'static str);
@@ -36,7 +36,7 @@ pub(super) fn ensure(plan: &Plan) -> Outcome {
         python::ensure_tools()?;
     }
     if plan.has(Part::Browser) {
-        docs::mdbook::ensure()?;
+        install::MDBOOK.ensure()?;
         if plan.is_release() {
             install_optional(SITE_BUILDERS)?;
         } else {

@@ -7,14 +7,15 @@ use std::thread;
 
 use super::plan::{Part, Plan};
 use super::results::Results;
-use super::{compile, join, lint, native, prerequisites, site};
+use super::{compile, lint, native, prerequisites, site};
 use crate::problem::Outcome;
+use crate::run::join;
 use crate::skipped::Skipped;
 use crate::{apt, package, python, real_hosts, tools};
 
 /// Fails only if a tool is missing. Other failures go into `results`.
 pub(super) fn run(plan: &Plan, results: &mut Results) -> Outcome {
-    // Tools that can be installed are installed during the builds. Otherwise, it's better to fail before them.
+    // Tools that can be installed are installed while the tests compile. Otherwise, it's better to fail before that.
     let installs_tools = apt::may_be_used() && prerequisites::git().is_ok();
     if !installs_tools {
         prerequisites::ensure(plan)?;
@@ -23,7 +24,6 @@ pub(super) fn run(plan: &Plan, results: &mut Results) -> Outcome {
         tools::ensure_wasm_target()?;
     }
     thread::scope(|threads| {
-        let site = threads.spawn(|| plan.has(Part::Browser).then(|| site::compile(plan.is_release())));
         let rust = threads.spawn(|| build_and_test_rust(plan));
         if installs_tools && !results.record(prerequisites::ensure(plan)) {
             results.merge(join(rust).1);
@@ -31,8 +31,7 @@ pub(super) fn run(plan: &Plan, results: &mut Results) -> Outcome {
         }
         let site = threads.spawn(|| {
             let mut results = Results::default();
-            let is_built = join(site).is_some_and(|outcome| results.record(outcome));
-            (is_built && site::package(plan.is_release(), &mut results), results)
+            (plan.has(Part::Browser) && site::build(plan.is_release(), &mut results), results)
         });
         if plan.has(Part::Lint) {
             if !plan.skip_short {

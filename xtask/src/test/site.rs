@@ -3,28 +3,15 @@
 use super::compile::switchyard;
 use super::plan::{Plan, Tier};
 use super::results::{Results, require_tests};
-use crate::problem::Outcome;
-use crate::run::{command, run, run_reading, step};
+use crate::run::{command, run_reading, step};
 use crate::skipped::Skipped;
-use crate::{browsers, build, dist, engine, node, paths, size};
-
-/// Compiles all five WebAssembly modules, and assembles the page. This needs only Rust.
-pub(super) fn compile(release: bool) -> Outcome {
-    step("Compiling the WebAssembly modules", || {
-        let engine = engine::start_build(release)?;
-        // Without the progress lines of `build`, which would bury the output of the other steps.
-        let app = || run(build::app_build(release)?.arg("--quiet"));
-        // In a shared profile, the engine goes first, because it ends with the module that the app's build needs too.
-        if release { app().and(engine.finish()) } else { engine.finish().and_then(|()| app()) }
-    })?;
-    build::build(release).map(drop)
-}
+use crate::{browsers, dist, node, paths, size, trunk};
 
 /// Returns whether there is a site to test.
-pub(super) fn package(release: bool, results: &mut Results) -> bool {
+pub(super) fn build(release: bool, results: &mut Results) -> bool {
     let option = if release { None } else { Some("--quick") };
     let is_packaged =
-        results.record(engine::copy_into_site(release, &paths::site()).and_then(|()| dist::package(option)));
+        results.record(trunk::build(release, &paths::site()).and_then(|()| dist::package(option)));
     if is_packaged {
         results.record(size::size());
     }
