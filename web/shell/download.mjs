@@ -15,8 +15,9 @@ export async function downloadModule(file, { onProgress, onComplete, ...init }) 
   const response = await smallest(file, init);
   if (!response.ok || !response.body) throw new Error(`${file.path}: ${response.status} ${response.statusText}`);
   const length = Number(response.headers.get('Content-Length'));
-  // Only a packaged site states the module's size. Otherwise, it is unknown if the server compresses the module.
-  const bytes = Number(file.bytes) || (response.headers.has('Content-Encoding') ? 0 : length);
+  // Only a packaged site states the module's size. Otherwise, the length gives it, unless the response may be compressed.
+  const mayBeCompressed = response.type === 'cors' || response.headers.has('Content-Encoding');
+  const bytes = Number(file.bytes) || (mayBeCompressed ? 0 : length);
   const total = length || bytes;
   let unpacked = 0;
   const count = new TransformStream({

@@ -8,7 +8,7 @@ use std::str::FromStr;
 use crate::test::Part;
 
 xflags::xflags! {
-    /// Build, serve and test Switchyard. The first build takes several minutes.
+    /// Build, serve and test Switchyard.
     /// Set CARGO_TARGET_DIR to choose where build artifacts are kept.
     cmd xtask {
         /// Build and serve the site with Trunk, and rebuild it when files change
@@ -32,7 +32,7 @@ xflags::xflags! {
         cmd dist {
             /// URL that the site will be published at, for link previews
             optional --url url: FolderUrl
-            /// Package the build of `serve` instead, as the minimal folder and the npm package
+            /// Package a development build instead, as the minimal folder and the npm package
             optional --quick
         }
         /// Build the manual into dist/manual/ and check its links

@@ -51,15 +51,12 @@ impl Tool {
     pub(crate) fn ensure(&self) -> Outcome<PathBuf> {
         self.prebuilt().or_else(|problem| {
             let Self { name, oldest, minutes, .. } = self;
-            let advice = format!(
-                "install {name} {oldest}{} with your package manager, and try again.",
-                if self.allows_newer { " or later" } else { "" }
-            );
-            println!(
-                "\n{problem} Compiling it takes about {minutes} minutes on two cores. To skip that, press Ctrl+C, {advice}"
-            );
+            let later = if self.allows_newer { " or later" } else { "" };
+            let advice = format!("install {name} {oldest}{later} with your package manager");
+            println!("\n{problem} Compiling it takes about {minutes} minutes on two cores.");
+            println!("To skip that, press Ctrl+C, {advice}, and try again.");
             step(&format!("Compiling {name}"), || self.compile())
-                .map_err(|problem| Problem::new(format!("{problem} Or {advice}")))?;
+                .map_err(|problem| Problem::new(format!("{problem} You can also {advice}.")))?;
             Ok(self.installed())
         })
     }
@@ -73,9 +70,10 @@ impl Tool {
         step(&format!("Installing {}", self.name), || {
             for download in [Self::download_from_conda, Self::download_from_github] {
                 folders::remove(&self.prefix())?;
-                if download(self).is_ok()
-                    && let Some(program) = find()
-                {
+                if let Err(problem) = download(self) {
+                    println!("{problem}");
+                }
+                if let Some(program) = find() {
                     return Ok(program);
                 }
             }
@@ -106,6 +104,9 @@ impl Tool {
     }
 
     fn download_from_conda(&self) -> Outcome {
+        if answer("micromamba", &["--version"]).is_none() {
+            return Err(Problem::new("Skipping conda-forge, because micromamba isn't installed."));
+        }
         run(command("micromamba")
             .args(["create", "--yes", "--quiet", "--override-channels", "--channel=conda-forge", "--prefix"])
             .arg(self.prefix())
@@ -122,16 +123,8 @@ impl Tool {
         let url = format!("{}-{ARCH}-{system}", self.archive.replace("VERSION", self.version));
         let folder = self.prefix().join("bin");
         run(command("curl")
-            .args([
-                "--fail",
-                "--location",
-                "--proto",
-                "=https",
-                "--connect-timeout",
-                "10",
-                "--no-progress-meter",
-            ])
-            .args(["--create-dirs", "--output"])
+            .args(["--fail", "--location", "--proto", "=https", "--silent", "--show-error"])
+            .args(["--connect-timeout", "10", "--speed-time", "30", "--create-dirs", "--output"])
             .arg(folder.join("archive"))
             .arg(url))?;
         run(command("tar").args(["-xf", "archive"]).current_dir(folder))

@@ -5,7 +5,7 @@ use std::{fs, thread};
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{cargo, join, output_to, run, step};
-use crate::{folders, paths, tools};
+use crate::{folders, paths, tools, wrapper};
 
 /// A module, which becomes `NAME.js` and `NAME_bg.wasm`.
 pub(crate) struct Module {
@@ -13,102 +13,129 @@ pub(crate) struct Module {
     package: &'static str,
     /// The feature of `crates/js` that selects its exports.
     feature: Option<&'static str>,
-    release_profile: &'static str,
-    /// The folders of the site that have a copy.
-    folders: &'static [&'static str],
+    /// Whether its release build has the page's profile, rather than one that is only optimized for size.
+    is_fast: bool,
 }
 
-/// The page's workers run the library's largest module.
-const FULL: Module = Module {
-    name: "full",
-    package: "switchyard-js",
-    feature: Some("readers"),
-    release_profile: "wasm-published",
-    folders: &["engine", "worker"],
-};
-const CORE: Module = Module {
-    name: "core",
-    feature: Some("library"),
-    release_profile: "engine-published",
-    folders: &["engine"],
-    ..FULL
-};
+const FULL: Module =
+    Module { name: "full", package: "switchyard-js", feature: Some("readers"), is_fast: true };
+const CORE: Module = Module { name: "core", feature: Some("library"), is_fast: false, ..FULL };
 const FIGURES: Module = Module { name: "figures", feature: Some("figures"), ..CORE };
-const HERO: Module =
-    Module { name: "hero", package: "switchyard-hero", feature: None, folders: &["worker"], ..FULL };
+const HERO: Module = Module { name: "hero", package: "switchyard-hero", feature: None, is_fast: true };
 
 pub(crate) const ALL: &[Module] = &[FULL, HERO, CORE, FIGURES];
+const WORKERS: &[Module] = &[FULL, HERO];
+const LIBRARY: &[Module] = &[FULL, CORE, FIGURES];
+
+/// How to compile the modules.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Build {
+    Quick,
+    /// In Trunk's environment, so with the compiler wrapper only if the page had it too.
+    Release,
+    ReleaseWithWrapper,
+}
+
+/// Adds all modules to `site`.
+pub(crate) fn add_all(release: bool, site: &Path) -> Outcome {
+    let build = if release { Build::Release } else { Build::Quick };
+    make(ALL, build)?;
+    copy(WORKERS, build, &site.join("worker"))?;
+    copy_library(build, site)
+}
 
 /// `cargo xtask engine`: builds the library without the page.
 pub(crate) fn library(release: bool) -> Outcome {
-    add(&[FULL, CORE, FIGURES], release, &paths::site())?;
+    let build = if release { Build::ReleaseWithWrapper } else { Build::Quick };
+    make(LIBRARY, build)?;
+    copy_library(build, &paths::site())?;
     println!("The JavaScript library is in {}.", paths::site().join("engine").display());
     Ok(())
 }
 
-/// Adds these modules and the library's scripts to `site`.
-pub(crate) fn add(modules: &[Module], release: bool, site: &Path) -> Outcome {
+fn make(modules: &[Module], build: Build) -> Outcome {
     tools::ensure_wasm_target()?;
-    folders::copy(&paths::root().join("web/engine"), &site.join("engine"))?;
     step("Building the modules that load on demand", || {
         // Cargo compiles in only one process per profile at a time.
-        let groups = modules.chunk_by(|one, other| one.profile(release) == other.profile(release));
+        let groups = modules.chunk_by(|one, other| one.profile(build) == other.profile(build));
         thread::scope(|threads| {
-            let builds: Vec<_> =
-                groups.map(|group| threads.spawn(|| add_in_turn(group, release, site))).collect();
-            builds.into_iter().try_for_each(join)
+            let groups: Vec<_> =
+                groups.map(|group| threads.spawn(move || make_in_turn(group, build))).collect();
+            groups.into_iter().try_for_each(join)
         })
     })
 }
 
 /// Generates each module's bindings while the next one compiles.
-fn add_in_turn(modules: &[Module], release: bool, site: &Path) -> Outcome {
+fn make_in_turn(modules: &[Module], build: Build) -> Outcome {
     thread::scope(|threads| {
         let mut bindings = Vec::new();
         for module in modules {
-            let built = module.compile(release)?;
-            bindings.push(threads.spawn(move || module.bind(&built, site)));
+            module.compile(build)?;
+            bindings.push(threads.spawn(move || module.bind(build)));
         }
         bindings.into_iter().try_for_each(join)
     })
 }
 
-impl Module {
-    /// Returns the folder with Cargo's output.
-    fn compile(&self, release: bool) -> Outcome<PathBuf> {
-        let profile = self.profile(release);
-        // Cargo gives the library's three modules the same file name.
-        let output = paths::target().join("modules").join(self.name);
-        let mut build = cargo(&["build", "--locked", "--lib", "--target", tools::WASM, "--profile", profile]);
-        run(output_to(build.args(self.selection(release)), &output))?;
-        Ok(output.join(tools::WASM).join(profile))
-    }
+fn copy_library(build: Build, site: &Path) -> Outcome {
+    folders::replace(&site.join("engine"), |next| {
+        folders::copy(&paths::root().join("web/engine"), next)?;
+        copy(LIBRARY, build, next)
+    })
+}
 
-    fn bind(&self, built: &Path, site: &Path) -> Outcome {
-        run(cargo(&["bindgen"])
-            .arg(format!("--out-dir={}", built.display()))
-            .arg(format!("--out-name={}", self.name))
-            .arg(built.join(self.package.replace('-', "_")).with_extension("wasm")))?;
-
-        for folder in self.folders.iter().map(|folder| site.join(folder)) {
-            fs::create_dir_all(&folder)
-                .map_err(|error| Problem::new(format!("Failed to create {}: {error}.", folder.display())))?;
-            for file in [format!("{}.js", self.name), format!("{}_bg.wasm", self.name)] {
-                folders::copy(&built.join(&file), &folder.join(&file))?;
-            }
+fn copy(modules: &[Module], build: Build, folder: &Path) -> Outcome {
+    fs::create_dir_all(folder)
+        .map_err(|error| Problem::new(format!("Failed to create {}: {error}.", folder.display())))?;
+    for module in modules {
+        for file in [format!("{}.js", module.name), format!("{}_bg.wasm", module.name)] {
+            folders::copy(&module.output(build).join(&file), &folder.join(&file))?;
         }
-        Ok(())
+    }
+    Ok(())
+}
+
+impl Module {
+    fn compile(&self, build: Build) -> Outcome {
+        let mut command = cargo(&["build", "--locked", "--lib", "--target", tools::WASM]);
+        command.args(["--profile", self.profile(build)]).args(self.selection(build));
+        if build == Build::ReleaseWithWrapper {
+            wrapper::enable(&mut command)?;
+        }
+        run(output_to(&mut command, &self.target()))
     }
 
-    const fn profile(&self, release: bool) -> &'static str {
-        if release { self.release_profile } else { "wasm-release" }
+    fn bind(&self, build: Build) -> Outcome {
+        let output = self.output(build);
+        run(cargo(&["bindgen"])
+            .arg(format!("--out-dir={}", output.display()))
+            .arg(format!("--out-name={}", self.name))
+            .arg(output.join(self.package.replace('-', "_")).with_extension("wasm")))
+    }
+
+    /// Each has its own, because Cargo gives the library's three modules the same file name.
+    fn target(&self) -> PathBuf {
+        paths::target().join("modules").join(self.name)
+    }
+
+    fn output(&self, build: Build) -> PathBuf {
+        self.target().join(tools::WASM).join(self.profile(build))
+    }
+
+    const fn profile(&self, build: Build) -> &'static str {
+        match build {
+            Build::Quick => "wasm-release",
+            _ if self.is_fast => "wasm-published",
+            _ => "engine-published",
+        }
     }
 
     /// Cargo's options for the packages and their features.
-    pub(crate) fn selection(&self, release: bool) -> Vec<String> {
+    pub(crate) fn selection(&self, build: Build) -> Vec<String> {
         let mut options = vec![format!("--package={}", self.package)];
         options.extend(self.feature.map(|feature| format!("--features=switchyard-js/{feature}")));
-        if self.profile(release) != CORE.release_profile {
+        if build == Build::Quick || self.is_fast {
             // Selecting the app, which has no library to build, gives every dependency the features that it has in the
             // page, so none is compiled again. The price is that the quick `core` and `figures` link the file readers.
             options.push("--package=switchyard-app".to_owned());

@@ -43,8 +43,8 @@ pub(crate) fn ensure_node() -> Outcome {
         return Ok(());
     }
     Err(Problem::new(format!(
-        "Node.js {OLDEST} or later is required, along with npm. Install it with your package manager \
-         or from nodejs.org, and try again."
+        "Node.js {OLDEST} or later wasn't found, or has no npm. Install it with your package manager \
+         or from nodejs.org."
     )))
 }
 

@@ -30,6 +30,11 @@ pub(crate) fn traces() -> PathBuf {
     root().join(env::var_os("SWITCHYARD_TRACES").unwrap_or_else(|| "traces/external".into()))
 }
 
+/// This program.
+pub(crate) fn xtask() -> Outcome<PathBuf> {
+    env::current_exe().map_err(|error| Problem::new(format!("Failed to find xtask: {error}.")))
+}
+
 /// An executable in a folder.
 pub(crate) fn program(folder: &Path, name: &str) -> PathBuf {
     folder.join(name).with_extension(env::consts::EXE_EXTENSION)

@@ -12,16 +12,15 @@ pub(crate) fn post_build() -> Outcome {
         Problem::new("Only Trunk runs this task. Use `cargo xtask build` or `trunk build` instead.")
     })?;
     let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
-    let libraries = thread::scope(|threads| {
-        let libraries = threads.spawn(|| node::bundle_libraries(&site));
-        modules::add(modules::ALL, release, &site).map(|()| join(libraries))
+    let (libraries, mdbook) = thread::scope(|threads| {
+        // Compiling mdBook would hold up the page for minutes.
+        let downloads = threads.spawn(|| (node::bundle_libraries(&site), install::MDBOOK.prebuilt()));
+        modules::add_all(release, &site).map(|()| join(downloads))
     })?;
-    // Compiling mdBook would hold up the page for minutes.
-    let manual = install::MDBOOK
-        .prebuilt()
+    let manual = mdbook
         .map_err(|problem| Problem::new(format!("{problem} Run `cargo xtask docs` to compile it.")))
         .and_then(|_| docs::build(&site.join("manual")));
-    warn(libraries, "Until then, exporting clips and opening zips won't work.");
-    warn(manual, "Links to the manual won't work.");
+    warn(libraries, "This build can't export clips or open zip files.");
+    warn(manual, "This build has no manual.");
     Ok(())
 }

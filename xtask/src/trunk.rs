@@ -20,7 +20,11 @@ pub(crate) fn serve(port: u16, release: bool) -> Outcome {
         ))
     })?;
     let mut trunk = prepare("serve", release)?;
-    println!("\n== Building the site. It will be at http://127.0.0.1:{port}/ once Trunk says so.");
+    // On macOS, copying a file can look like a change to it, which would start another build.
+    if cfg!(target_os = "macos") {
+        trunk.args(["--poll", "--poll-interval=1s"]);
+    }
+    println!("\n== Building the site. When that is done, open http://127.0.0.1:{port}/");
     run_instead(trunk.arg(format!("--port={port}")))
 }
 
@@ -40,7 +44,7 @@ fn prepare(task: &str, release: bool) -> Outcome<Command> {
     if release {
         wrapper::enable(trunk.arg("--release"))?;
     }
-    // Trunk rejects the usual NO_COLOR=1.
+    // Trunk 0.21 rejects the usual NO_COLOR=1.
     if env::var_os("NO_COLOR").is_some() {
         trunk.env("NO_COLOR", "true");
     }
@@ -52,7 +56,7 @@ fn prepare(task: &str, release: bool) -> Outcome<Command> {
         "--profile=xtask",
         "--bin=wasm-bindgen",
     ]))?;
-    trunk.env("PATH", paths::search_first(paths::target().join("xtask"))?);
+    trunk.env("PATH", paths::search_first(paths::xtask()?.with_file_name(""))?);
     Ok(trunk)
 }
 
@@ -60,6 +64,17 @@ fn prepare(task: &str, release: bool) -> Outcome<Command> {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
+
+    #[test]
+    fn everything_that_the_page_includes_is_watched() {
+        let read = |name| std::fs::read_to_string(paths::root().join(name)).unwrap();
+        let settings = read("Trunk.toml");
+        let watched = settings.lines().find(|line| line.starts_with("watch = ")).unwrap();
+        for link in read("index.html").split("<link data-trunk").skip(1) {
+            let path = link.split('>').next().unwrap().split("href=\"").nth(1).unwrap_or("src/");
+            assert!(watched.contains(&format!("{:?}", path.split('/').next().unwrap())), "{path}");
+        }
+    }
 
     #[test]
     fn the_error_for_a_busy_port_suggests_the_port_option() {

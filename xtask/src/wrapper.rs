@@ -5,14 +5,13 @@ use std::path::Path;
 use std::process::{Command, ExitCode};
 use std::{env, fs};
 
-use crate::problem::{Outcome, Problem};
+use crate::paths;
+use crate::problem::Outcome;
 
 /// Makes Cargo compile the workspace's crates through xtask, in this command and in those that it starts.
 pub(crate) fn enable(command: &mut Command) -> Outcome {
-    let xtask =
-        env::current_exe().map_err(|error| Problem::new(format!("Failed to find xtask: {error}.")))?;
     // Unlike `RUSTC_WORKSPACE_WRAPPER`, this variable yields to the aliases in `.cargo/config.toml`.
-    command.env("CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER", xtask).env_remove("RUSTC_WORKSPACE_WRAPPER");
+    command.env("CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER", paths::xtask()?).env_remove("RUSTC_WORKSPACE_WRAPPER");
     Ok(())
 }
 

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::run;
-use crate::modules;
+use crate::modules::{self, Build};
 use crate::paths::root;
 
 /// Each crate that these options select, with its features. The wrappers for Python and JavaScript are left out,
@@ -30,7 +30,7 @@ fn the_other_modules_reuse_the_crates_that_trunk_compiled_for_the_page() {
     // Trunk names no package, so it selects the default members.
     let selected_by_trunk = wasm_crates("");
     let app = ["--package=switchyard-app".to_owned()];
-    for options in modules::ALL.iter().map(|module| module.selection(false).join(" ")).chain(app) {
+    for options in modules::ALL.iter().map(|module| module.selection(Build::Quick).join(" ")).chain(app) {
         let mut changed = &wasm_crates(&options) - &selected_by_trunk;
         // The page doesn't use the library's crate.
         changed.retain(|line| !line.starts_with("switchyard "));
