@@ -32,7 +32,7 @@ pub(crate) const TRUNK: Tool = Tool {
     archive: "https://github.com/trunk-rs/trunk/releases/download/vVERSION/trunk",
     // It doesn't compile without a TLS library.
     feature: "rustls",
-    minutes: 6,
+    minutes: 10,
 };
 
 pub(crate) const MDBOOK: Tool = Tool {
