@@ -1,6 +1,6 @@
 //! Node.js and the packages of package.json: the JavaScript lints and the browser tests come from there.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use crate::paths;
 use crate::problem::{Outcome, Problem};
@@ -12,29 +12,40 @@ pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 /// The oldest major version that `package.json` allows.
 const OLDEST: u32 = 26;
 
+/// Copies of the lock file as of the last installation, of all packages or of only those that go into the site.
+const ALL_STAMP: &str = "node_modules/.installed-lock";
+const SITE_STAMP: &str = "node_modules/.installed-site-lock";
+
 /// Checks for Node.js, and installs the packages if they differ from package-lock.json.
 pub(crate) fn ensure_packages() -> Outcome {
-    ensure_node()?;
-    let lock = paths::root().join("package-lock.json");
-    let wanted = std::fs::read(&lock)
-        .map_err(|error| Problem::new(format!("Failed to read package-lock.json: {error}.")))?;
-    if std::fs::read(stamp()).is_ok_and(|installed| installed == wanted) {
-        return Ok(());
-    }
-    step("Installing npm packages", || run(command(NPM).args(["ci", "--no-audit", "--no-fund"])))?;
-    std::fs::write(stamp(), wanted)
-        .map_err(|error| Problem::new(format!("Failed to write to node_modules: {error}.")))
+    install(ALL_STAMP, &[])
 }
 
 /// Adds the video encoders and the zip reader, which come from npm, to a development build.
 pub(crate) fn bundle_libraries(site: &Path) -> Outcome {
-    ensure_packages()?;
+    let exists = |path| paths::root().join(path).exists();
+    // The tools for tests and lints would delay the first picture, but they are kept once they are there.
+    if exists("node_modules") && !exists(SITE_STAMP) {
+        ensure_packages()?;
+    } else {
+        install(SITE_STAMP, &["--omit=dev"])?;
+    }
     run(command("node").arg("xtask/publish/libraries.mjs").arg(site))
 }
 
-/// A copy of the lock file as of the last installation.
-fn stamp() -> PathBuf {
-    paths::root().join("node_modules/.installed-lock")
+fn install(stamp: &str, options: &[&str]) -> Outcome {
+    ensure_node()?;
+    let stamp = paths::root().join(stamp);
+    let wanted = std::fs::read(paths::root().join("package-lock.json"))
+        .map_err(|error| Problem::new(format!("Failed to read package-lock.json: {error}.")))?;
+    if std::fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
+        return Ok(());
+    }
+    step("Installing npm packages", || {
+        run(command(NPM).args(["ci", "--no-audit", "--no-fund"]).args(options))
+    })?;
+    std::fs::write(stamp, wanted)
+        .map_err(|error| Problem::new(format!("Failed to write to node_modules: {error}.")))
 }
 
 /// Checks for Node.js. It isn't installed with apt, because Debian's version is too old.
