@@ -100,7 +100,9 @@ impl Module {
     fn compile(&self, build: Build) -> Outcome {
         let mut command = cargo(&["build", "--locked", "--lib", "--target", tools::WASM]);
         command.args(["--profile", self.profile(build)]).args(self.selection(build));
-        if build == Build::ReleaseWithWrapper {
+        if !self.is_fast {
+            wrapper::disable(&mut command);
+        } else if build == Build::ReleaseWithWrapper {
             wrapper::enable(&mut command)?;
         }
         run(output_to(&mut command, &self.target()))

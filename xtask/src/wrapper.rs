@@ -8,11 +8,18 @@ use std::{env, fs};
 use crate::paths;
 use crate::problem::Outcome;
 
+/// Unlike `RUSTC_WORKSPACE_WRAPPER`, this variable yields to the aliases in `.cargo/config.toml`.
+const VARIABLE: &str = "CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER";
+
 /// Makes Cargo compile the workspace's crates through xtask, in this command and in those that it starts.
 pub(crate) fn enable(command: &mut Command) -> Outcome {
-    // Unlike `RUSTC_WORKSPACE_WRAPPER`, this variable yields to the aliases in `.cargo/config.toml`.
-    command.env("CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER", paths::xtask()?).env_remove("RUSTC_WORKSPACE_WRAPPER");
+    command.env(VARIABLE, paths::xtask()?).env_remove("RUSTC_WORKSPACE_WRAPPER");
     Ok(())
+}
+
+/// Keeps this command from inheriting the wrapper.
+pub(crate) fn disable(command: &mut Command) {
+    command.env_remove(VARIABLE);
 }
 
 /// Runs rustc if this process is the wrapper, and otherwise returns `None`.
