@@ -46,11 +46,12 @@ fn added_option(arguments: &[OsString]) -> Option<&'static str> {
             || file.iter().flat_map(|text| text.lines()).any(|line| line == wanted)
     };
     if has("--test") {
-        // Most tests take far longer to optimize than to run. Of several levels, rustc uses the last.
+        // The tests of `sim` and `scheduler` alone compile in 33 CPU-seconds instead of 189, which saves 7% of the short
+        // check. Of several levels, rustc uses the last.
         Some("-Copt-level=0")
     } else if has("lto=fat") {
         // Even at level "z", link-time optimization inlines freely into the crates that were compiled for speed. This is
-        // LLVM's threshold for that level.
+        // LLVM's threshold for that level. Without it, the published site exceeds three of its four size limits.
         Some("-Cllvm-args=-inline-threshold=5")
     } else {
         None

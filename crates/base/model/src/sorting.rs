@@ -3,6 +3,9 @@
 //! The standard sorts are compiled once for each element type and closure, and collecting into a `BTreeMap` or a
 //! `BTreeSet` includes one. Hundreds of those copies lengthen every build and the page's download. Prefer the methods
 //! here, which give the same results more slowly, and use the standard ones where a profile shows the difference.
+//!
+//! With the standard ones everywhere, the quick build's first visit is 4.0% larger (1.6% with brotli), which exceeds two
+//! size limits, and the library's modules are 8% to 9% larger.
 
 use std::cmp::Ordering;
 
