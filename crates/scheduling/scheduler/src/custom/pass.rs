@@ -178,7 +178,7 @@ impl CustomPass {
 
     /// Calls the scheduler if there is a reason to, and adds its decisions to the pass. Returns `None` if it has failed.
     fn decide<'a>(&mut self, pass: &mut Pass<'a>, eligible: &[&'a Pending]) -> Option<()> {
-        self.again_at = None;
+        let is_repeat = self.again_at.take() == Some(pass.now);
         let is_woken = self.wake_at.take_if(|at| *at <= pass.now).is_some();
         let (last_seen, is_event) = (self.last_seen.take(), self.allowance.refill(pass.cluster));
         if eligible.is_empty() && !is_woken && last_seen.is_none() {
@@ -204,7 +204,9 @@ impl CustomPass {
         self.preempt(pass, &view);
         let is_refused = !self.start(pass, eligible, &view);
         // If a site limit blocked a deferred start, run another pass so that the scheduler can reuse the freed resources.
-        self.again_at = (is_refused && had_deferred).then_some(pass.now);
+        // Until the victims have left, any further pass would find the same cluster and ask again.
+        let is_waiting = is_repeat && !self.leaving.is_empty();
+        self.again_at = (is_refused && had_deferred && !is_waiting).then_some(pass.now);
         self.last_seen =
             (!self.leaving.is_empty() || self.again_at.is_some()).then(|| outline(&view, behind));
         let resumed = view.holders.iter().filter(|holder| holder.since > holder.job.start);

@@ -147,6 +147,9 @@ invariants! {
     SharedGpus "shared_gpus" "Shared GPUs are not overcommitted" "A shared GPU was overcommitted"
         "The shards or fractions on a shared GPU add up to at most one GPU, and no job also holds that entire GPU."
         "for each GPU, sum of its fractions <= 1; for each node, whole GPUs + shared GPUs <= capacity"
+    ClockMoves "clock_moves" "The clock moves" "The scheduler kept running at one instant"
+        "The scheduler comes to rest at each instant, so that time can pass."
+        "passes at one instant <= 100 + 10 x the pending and running jobs"
 }
 
 impl FromStr for Invariant {

@@ -10,6 +10,7 @@ mod groups;
 mod invariant;
 mod ledger;
 mod machines;
+mod passes;
 mod quotas;
 mod site;
 mod standalone;
@@ -30,6 +31,7 @@ use self::contact::Contact;
 pub use self::invariant::Invariant;
 use self::ledger::{Ledger, reservation_is_kept};
 use self::machines::Machines;
+use self::passes::PassCount;
 use self::quotas::{QuotaLedger, check_shared_gpus};
 pub use self::standalone::RaftChecker;
 use crate::cluster_state::{Applied, ClusterState, Entry as Line, Reply, replica_of};
@@ -82,6 +84,7 @@ pub(crate) struct InvariantChecker {
     machines: Machines,
     ledger: Ledger,
     quotas: QuotaLedger,
+    passes: PassCount,
     promised: OrdSet<JobId>,
 }
 
@@ -401,6 +404,11 @@ impl InvariantChecker {
         if !self.asleep && promises {
             reservation_is_kept(plan, cluster, cluster_state, &mut self.findings);
         }
+    }
+
+    /// Counts a scheduling pass over this many jobs. Returns `false` if it must wait, because the clock would never move on.
+    pub(crate) fn allows_pass(&mut self, jobs: usize) -> bool {
+        self.passes.add(jobs, &mut self.findings)
     }
 
     /// Sets which of a node's GPUs are broken.

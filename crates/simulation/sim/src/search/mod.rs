@@ -7,8 +7,8 @@
 //! # What the seeds cover
 //!
 //! One seed in three switches between any policies that can run live. Half of those have teams with limits, and the
-//! others have shared GPUs and a named device. Of the remaining seeds, one in four
-//! has inference services, about one in seven has hardware, and one in 13 uses Kueue, Volcano or KAI, with teams that
+//! others have shared GPUs and a named device. One in 11 of the others has a preemptive policy and a limit on running jobs.
+//! Of the remaining seeds, one in four has inference services, about one in seven has hardware, and one in 13 uses Kueue, Volcano or KAI, with teams that
 //! borrow and reclaim. One in five of all seeds has silent faults and daemons. Half of all seeds have requests that are
 //! undone at once, distant reservations, and GPU faults after a change of quota or policy.
 //!
@@ -20,6 +20,7 @@ mod draw;
 mod fault_patterns;
 mod hardware;
 mod injections;
+mod preemption;
 mod queues;
 mod requests;
 mod services;
@@ -52,6 +53,8 @@ const HARDWARE_EVERY: u64 = 7;
 const QUEUES_EVERY: u64 = 13;
 /// One in this many seeds switches between any policies of the catalog.
 const CATALOG_EVERY: u64 = 3;
+/// One in this many seeds runs under a preemptive policy.
+const PREEMPTION_EVERY: u64 = 11;
 /// The share of seeds with requests in quick succession.
 const WITH_REQUESTS: f64 = 0.5;
 /// One in this many seeds has an inference service.
@@ -108,8 +111,13 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
     let mut plan = draw::Plan::new(seed, &mut chance);
     let mut switches = (broken.is_none() && seed % CATALOG_EVERY == 2)
         .then(|| catalog::Switches::new(policy, stream(seed, "catalog")));
+    let preempts = policy.is_none() && broken.is_none() && switches.is_none() && seed % PREEMPTION_EVERY == 4;
+    if preempts && let Some(scenario) = preemption::scenario(&plan.scenario, &mut stream(seed, "preemption"))
+    {
+        plan.scenario = scenario;
+    }
     let has_queues = match (policy, broken) {
-        _ if switches.is_some() => false,
+        _ if switches.is_some() || preempts => false,
         (Some(name), _) => Family::Queues.names().contains(&name),
         (None, Some(rule)) => rule.caught_by() == Invariant::QuotaLimits,
         (None, None) => seed % QUEUES_EVERY == 5,
@@ -127,7 +135,7 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         let with_more = if seed.is_multiple_of(2) { queues::scenario } else { catalog::with_devices };
         plan.scenario = Scenario { policy: switches.first(), ..with_more(&plan.scenario, chance) };
     }
-    let is_plain = broken.is_none() && switches.is_none();
+    let is_plain = broken.is_none() && switches.is_none() && !preempts;
     // Skip hardware when testing a broken rule, which aborted jobs would hide, and with quotas, which assume plain nodes.
     let mut parts = (is_plain && !has_queues && seed % HARDWARE_EVERY == 3).then(|| stream(seed, "hardware"));
     if let Some(scenario) = parts.as_mut().and_then(|chance| hardware::scenario(&plan.scenario, chance)) {

@@ -55,6 +55,12 @@ fn when_switching_policies() {
     }
 }
 
+/// These are the seeds with a preemptive policy and a limit that can refuse its starts.
+#[test]
+fn under_preemptive_policies() {
+    search(seeds(400).map(|seed| 33 * seed + 4));
+}
+
 fn first_to_notice(rule: Sabotage) -> Scenario {
     let found = (0..1_000).find_map(|seed| explore(seed, Some(rule), STEPS).failure);
     found.unwrap_or_else(|| panic!("{} went unnoticed", rule.word())).1

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::harness::{assert_sound, job, pass, scenario, world};
-use switchyard_model::{Dependency, DependencyKind, Job, JobId, SimDuration, SimTime};
+use switchyard_model::{Dependency, DependencyKind, Job, JobId, LicenceAsk, SimDuration, SimTime, Site};
 use switchyard_sim::{Command, JobState, World};
 
 fn with(mut job: Job, change: impl FnOnce(&mut switchyard_model::JobConstraints)) -> Job {
@@ -88,5 +88,25 @@ fn timers_run_only_while_jobs_are_pending() {
     let until = world.now() + SimDuration::from_secs(86_400);
     world.run_until(until, u64::MAX);
     assert_eq!(world.passes(), before);
+    assert_sound(&world);
+}
+
+/// The license refuses one of the chosen jobs, while another waits for its victim to leave.
+#[test]
+fn a_refused_start_does_not_stop_the_clock() {
+    let mut setup = scenario(0, 5, 4);
+    setup.policy = "srtf".into();
+    setup.environment.site = Site { licences: [("solver".into(), 1)].into(), ..Site::default() }.into();
+    let licensed =
+        |job| with(job, |terms| terms.licences = vec![LicenceAsk { name: "solver".into(), count: 1 }]);
+    let jobs = vec![
+        licensed(job(1, 10, 1_200, 1_200, 1)),
+        job(2, 10, 300, 300, 1),
+        licensed(job(3, 10, 120, 120, 1)),
+        job(4, 10, 120, 120, 3),
+    ];
+    let mut world = World::new(&setup, setup.fleet.clone().unwrap().build().unwrap(), jobs).unwrap();
+    pass(&mut world, 2_000);
+    assert!(world.is_done());
     assert_sound(&world);
 }

@@ -138,6 +138,9 @@ impl LeaderController {
             context.now
         );
         let Some(cluster) = &mut self.planner.cluster else { return };
+        if !context.checker.allows_pass(cluster.waiting() + cluster.running().len()) {
+            return self.want_pass_at(context.now + PASS_RETRY, context);
+        }
         context.passes += 1;
         cluster.follow_outages(context.now);
         let mut plan = self.planner.scheduler.decide(cluster, context.now);
