@@ -173,6 +173,8 @@ pub(crate) struct Log {
     pub(crate) explains_pending: bool,
     /// Whether to also record why each search for victims failed. Such a step is never a job's last one.
     pub(crate) explains_failures: bool,
+    /// Whether the cycle also goes without the caches and bounds that an explanation may use.
+    pub(crate) is_exhaustive: bool,
     /// The latest reason why each job is pending, which becomes its last step. Empty unless `explains_pending` is set.
     pub(crate) verdicts: BTreeMap<JobId, Step>,
     pub(crate) decisions: Vec<Decision>,

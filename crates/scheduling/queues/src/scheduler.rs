@@ -236,6 +236,14 @@ impl QueueScheduler {
         log.decisions
     }
 
+    /// What [`cycle`](Self::cycle) would decide if it took no shortcuts. Tests check that the two agree.
+    #[doc(hidden)]
+    pub fn exhaustive_decisions(&self, now: SimTime, draws: &mut dyn Draws) -> Vec<Decision> {
+        let mut log = Log { explains_failures: true, is_exhaustive: true, ..Log::of_pending() };
+        self.engine.clone().cycle(&mut self.cluster.clone(), now, draws, &mut log);
+        log.decisions
+    }
+
     /// Limits KAI's search for victims from now on.
     pub const fn set_search_budget(&mut self, budget: SearchBudget) {
         self.budget = budget;

@@ -54,6 +54,7 @@ mod request;
 mod scheduler;
 mod settings;
 mod shape_memo;
+mod shortcuts;
 mod spares;
 mod state;
 mod timetable;

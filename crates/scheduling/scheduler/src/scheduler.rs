@@ -16,7 +16,7 @@ use crate::pass::standstill::Standstill;
 use crate::queue::{DisciplineState, Quotas};
 use crate::{
     BoundPod, Cluster, CustomError, PastAttempt, Plan, Policy, PriorityBreakdown, SchedulerState, Throttle,
-    Usage, Work,
+    Usage, Work, shortcuts,
 };
 
 /// Runs a [`Policy`].
@@ -122,12 +122,6 @@ impl Scheduler {
     /// Turns pending reasons on or off for the next passes of a replay.
     pub(crate) const fn set_explains(&mut self, explains: bool) {
         (self.explains, self.forecasts, self.skips_passes) = (explains, false, true);
-    }
-
-    /// Switches to the unoptimized reference implementation.
-    #[cfg(test)]
-    pub(crate) fn plan_plainly(&mut self) {
-        self.discipline_state = DisciplineState::plain(&self.policy.discipline);
     }
 
     /// The current policy.
@@ -324,7 +318,7 @@ impl Scheduler {
         );
         (pass.forecasts, pass.lowers_limits) = (self.forecasts, self.lowers_limits);
         pass.throttle = self.throttle;
-        if self.skips_passes {
+        if self.skips_passes && shortcuts::are_on() {
             pass.look_for_standstill();
         }
         match self.discipline_state {

@@ -2,6 +2,8 @@
 
 use switchyard_model::Shape;
 
+use crate::shortcuts;
+
 /// The maximum number of cached shapes. Searching more would cost as much as it saves.
 const SHAPES_MAX: usize = 64;
 
@@ -25,7 +27,7 @@ impl<T: Copy, K: Copy + PartialEq> ShapeMemo<T, K> {
         }
         let new = answer();
         self.misses += 1;
-        if self.known.len() < SHAPES_MAX {
+        if self.known.len() < SHAPES_MAX && shortcuts::are_on() {
             self.known.push((*shape, new));
         }
         new

@@ -82,7 +82,7 @@ impl Session<'_> {
         let pod = pods.first().filter(|pod| pod.whole.gpu_milli > 0)?;
         let is_plain = self.entry(asker.job()).job.kai.topology.is_none()
             && pods.iter().all(|other| Arc::ptr_eq(&other.spec, &pod.spec));
-        is_plain.then(|| Question {
+        (is_plain && !self.log.is_exhaustive).then(|| Question {
             asker,
             pod: pod.clone(),
             candidates: candidates.iter().map(Ticket::job).collect(),
@@ -110,6 +110,7 @@ impl Session<'_> {
         // Pods that share GPUs are placed at random, and skipping a draw would change the later ones.
         let draws_nothing = pods.iter().all(|pod| pod.shared.is_none());
         draws_nothing
+            && !self.log.is_exhaustive
             && need.size.gpu() > 0
             && free.iter().map(|free| free / need.size.gpu()).sum::<i64>() < need.count
     }
@@ -143,7 +144,7 @@ impl Session<'_> {
     fn find_dead_end(&self, search: &Search, victims: &[&Victim]) -> Option<Result<usize, usize>> {
         // A job with a pod that needs no GPU opens more nodes to the victims.
         let is_usual = search.action == Eviction::Reclaim && search.nodes.len() == self.free.nodes.len();
-        is_usual.then(|| {
+        (is_usual && !self.log.is_exhaustive).then(|| {
             self.dead_ends.trials.binary_search_by(|known| {
                 let keys = victims.iter().map(|victim| &victim.key);
                 let size = (known.asker.queue, known.victims.len()).cmp(&(search.asker.queue, victims.len()));

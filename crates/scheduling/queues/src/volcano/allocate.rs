@@ -96,7 +96,7 @@ impl<'a> Session<'a> {
                 .range(PodKey { job: id, index: 0 }..)
                 .next()
                 .is_some_and(|(pod, _)| pod.job == id);
-        if has_nominations {
+        if has_nominations || self.log.is_exhaustive {
             return false;
         }
         let tally = Tally::of(entry);

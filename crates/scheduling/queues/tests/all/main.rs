@@ -4,4 +4,5 @@
 mod kai;
 mod kueue;
 mod recorded_schedulers;
+mod shortcuts;
 mod volcano;

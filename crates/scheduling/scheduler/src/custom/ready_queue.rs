@@ -9,10 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_model::{JobId, SharedSort};
 
 use super::ClusterView;
-use crate::Pending;
 use crate::pass::Pass;
 use crate::pass::ranking::Key;
 use crate::pass::watchlist::Watchlist;
+use crate::{Pending, shortcuts};
 
 /// The turn of a job that round robin hasn't queued yet, and of every job under the other policies.
 const NO_TURN: u64 = u64::MAX;
@@ -123,7 +123,8 @@ impl ReadyQueue {
             front.push(key);
             match pass.cluster.pending_job(key.job) {
                 Some(job) if room.covers(&job.request.total) => room = room.minus(&job.request.total),
-                _ => break,
+                _ if shortcuts::are_on() => break,
+                _ => {}
             }
         }
         if !pass.policy.hooks().priority {

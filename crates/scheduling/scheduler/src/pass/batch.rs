@@ -5,9 +5,9 @@ use std::num::NonZeroU32;
 
 use switchyard_model::{ArrayTask, JobSpec};
 
-use crate::Pending;
 use crate::pass::gates::Gate;
 use crate::pass::ranking::Entry;
+use crate::{Pending, shortcuts};
 
 /// Tasks of one array that arrived together, and differ only in their IDs and nice values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ impl Batches {
     /// The batch ID of an arriving array task, or `None` for any other job. `previous` is the job that was assigned
     /// last, if it arrived in the same pass.
     pub(crate) fn assign(&mut self, job: &Pending, previous: Option<&Pending>) -> Option<Batch> {
-        job.spec.terms.array?;
+        job.spec.terms.array.filter(|_| shortcuts::are_on())?;
         if !previous.is_some_and(|previous| are_alike(job, previous)) {
             self.0 = self.0.wrapping_add(1);
         }

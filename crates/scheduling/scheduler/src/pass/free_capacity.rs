@@ -12,7 +12,7 @@ use crate::custom::{CustomOrder, Runner};
 use crate::free_tree::FreeTree;
 use crate::place::Mix;
 use crate::request::parts_on;
-use crate::{Cluster, NodeState, PlacementRule, Policy, domains};
+use crate::{Cluster, NodeState, PlacementRule, Policy, domains, shortcuts};
 
 /// The cluster's free capacity, which shrinks as a pass starts jobs. It is kept between passes, so only changed nodes are reread.
 #[derive(Clone, Debug, Default)]
@@ -254,7 +254,8 @@ impl FreeCapacity {
     pub(crate) fn is_too_long(&self, job: &Pending) -> bool {
         let is_too_long = self.now + job.time_left() > self.horizon
             && job.reservation().is_none()
-            && job.request.parts() > 0;
+            && job.request.parts() > 0
+            && shortcuts::are_on();
         debug_assert!(
             !is_too_long || (0..).map(NodeId).take(self.nodes.len()).all(|node| self.is_kept_from(job, node))
         );

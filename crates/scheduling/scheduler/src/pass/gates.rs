@@ -14,7 +14,7 @@ use crate::limits::{Cap, Used};
 use crate::pass::Pass;
 use crate::pass::batch::Skip;
 use crate::pass::ranking::Entry;
-use crate::{Cluster, Pending};
+use crate::{Cluster, Pending, shortcuts};
 
 /// Identifies jobs that are blocked together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ pub(crate) struct Gates {
 impl Gates {
     /// The job's gate, or `None` if every pass has to look at it.
     pub(crate) fn assign(&mut self, job: &Pending, cluster: &Cluster) -> Option<Gate> {
-        job.rules.as_ref()?;
+        job.rules.as_ref().filter(|_| shortcuts::are_on())?;
         if let Some(unmet) = first_unmet(job, cluster) {
             self.dependents.entry(unmet).or_default().push(job.spec.id);
             return Some(Gate::DEPENDENCY);

@@ -19,7 +19,6 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, Shape, SimTime};
 
-use crate::Cluster;
 use crate::cluster::{Holdings, Pending, used};
 use crate::consumables::Consumables;
 use crate::pass::eligibility::Ineligible;
@@ -34,6 +33,7 @@ use crate::policy::Policy;
 use crate::reason::{PassingBy, Reason};
 use crate::shape_memo::ShapeMemo;
 use crate::work::{Throttle, Work};
+use crate::{Cluster, shortcuts};
 
 /// The most requests that a pass remembers as not fitting. Searching a longer list would cost as much as it saves.
 const REFUSED_MAX: usize = 64;
@@ -144,7 +144,7 @@ impl<'a> Pass<'a> {
             let placement = self.policy.rule().place(job, self.room, cap);
             // With bookings, a fit also depends on the time limit, which isn't in the cache key, so the failure isn't cached.
             let is_final = placement.is_none() && cap.is_none() && self.room.bookings.is_none();
-            if is_final && self.refused.borrow().len() < REFUSED_MAX {
+            if is_final && self.refused.borrow().len() < REFUSED_MAX && shortcuts::are_on() {
                 self.refused.borrow_mut().push(demand);
             }
             placement

@@ -10,7 +10,7 @@ use crate::pass::batch::Batches;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::gates::{Gates, first_unmet};
 use crate::pass::ranking::{Entry, Key, Ranking};
-use crate::{Cluster, Work};
+use crate::{Cluster, Work, shortcuts};
 
 /// How many jobs a debug build checks in each pass. Checking all of a long queue would take quadratic time.
 pub(crate) const CHECKED_MAX: usize = 100;
@@ -166,11 +166,15 @@ impl QueueTracker {
                 ranker.forget();
                 room.rebuild(cluster, now);
                 self.changes.anew = true;
-                let running = cluster.running().map(|job| job.spec.id);
-                self.touched.extend(running.chain(cluster.pending().map(|job| job.spec.id)).zip(0..));
+                self.touched.extend(job_ids(cluster).zip(0..));
             }
         }
-        room.jobs_changed(cluster, self.touched.iter().map(|(job, _)| *job));
+        if shortcuts::are_on() {
+            room.jobs_changed(cluster, self.touched.iter().map(|(job, _)| *job));
+        } else {
+            room.rebuild(cluster, now);
+            room.jobs_changed(cluster, job_ids(cluster));
+        }
         let came = cluster.next_opening(self.looked).is_some_and(|opening| opening <= now);
         let switch_timeout = room.topology.next_switch_timeout(cluster, self.looked);
         self.looked = now;
@@ -183,8 +187,8 @@ impl QueueTracker {
         }));
         self.has_stale_ranks |= ranker.begin_pass(cluster, now);
         self.changes.reordered = now >= timers_resume && std::mem::take(&mut self.has_stale_ranks);
-        self.changes.overtaken =
-            self.changes.reordered && !ranker.has_fixed_ranks() && self.rank_all(cluster, ranker, now);
+        let may_differ = self.changes.reordered && !(ranker.has_fixed_ranks() && shortcuts::are_on());
+        self.changes.overtaken = may_differ && self.rank_all(cluster, ranker, now);
 
         let changes = &mut self.changes;
         changes.switch_timeout = switch_timeout.is_some_and(|at| at <= now);
@@ -277,4 +281,8 @@ impl QueueTracker {
         }
         overtaken
     }
+}
+
+fn job_ids(cluster: &Cluster) -> impl Iterator<Item = JobId> {
+    cluster.running().map(|job| job.spec.id).chain(cluster.pending().map(|job| job.spec.id))
 }

@@ -19,7 +19,7 @@ use super::bookings::Bookings;
 use super::free_capacity::FreeCapacity;
 use crate::cluster::{Pending, Segments};
 use crate::place::{Layout, Need, idle_offers, offers};
-use crate::{Cluster, PlacementRule, PlanOn, Policy, TopologyProblem};
+use crate::{Cluster, PlacementRule, PlanOn, Policy, TopologyProblem, shortcuts};
 
 /// A cache key that is equal for jobs that the topology treats alike: whether the job requests tasks, its node or task
 /// count, the CPUs, GPUs and memory of each, its node set, its segments, its node limit, and its topology.
@@ -105,6 +105,9 @@ impl TopologyState {
         let segments = job.options().segments;
         let kind = (is_tasks, parts, each, job.machines.id, segments, job.max_nodes(), self.index_of(job));
         let Some(layout) = self.layout.as_ref().map(|layout| layout.of(job)) else { return true };
+        if !shortcuts::are_on() {
+            self.fits_when_idle.clear();
+        }
         *self.fits_when_idle.entry(kind).or_insert_with(|| {
             layout.refusal(cluster, job).is_none()
                 && !layout.is_in_the_way(&Need::of(job), &idle_offers(cluster, job, true))

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use switchyard_model::{JobId, SharedSort};
 
 use crate::pass::Pass;
-use crate::{Cluster, Pending};
+use crate::{Cluster, Pending, shortcuts};
 
 /// The jobs to check in the next pass, in addition to those that the cluster's changes affect.
 #[derive(Clone, Debug, Default)]
@@ -30,7 +30,7 @@ impl Watchlist {
     /// Empties the list, and returns the jobs to check in this pass, in order of arrival.
     pub(crate) fn take<'a>(&mut self, pass: &Pass<'a>) -> Vec<&'a Pending> {
         let (cluster, changes) = (pass.cluster, pass.changes);
-        if changes.nodes {
+        if changes.nodes || !shortcuts::are_on() {
             self.add_all(cluster);
         }
         changes.arrived.iter().chain(&changes.unblocked).for_each(|key| self.add(key.job));

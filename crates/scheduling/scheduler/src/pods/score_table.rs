@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::shape::PodShape;
+use crate::shortcuts;
 
 /// Marks a score that hasn't been computed.
 const UNKNOWN: i8 = -2;
@@ -32,7 +33,7 @@ impl ScoreTable {
         });
         let Some(scores) = self.of_shape.get_mut(id) else { return &[] };
         for (at, known) in scores.iter_mut().enumerate() {
-            if *known == UNKNOWN {
+            if *known == UNKNOWN || !shortcuts::are_on() {
                 *known = score(at).map_or(NO_ROOM, |score| score.clamp(0, 100) as i8);
             }
         }

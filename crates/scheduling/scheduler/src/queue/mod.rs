@@ -179,15 +179,6 @@ impl DisciplineState {
         }
     }
 
-    /// The unoptimized reference implementation of a discipline, if it has one.
-    #[cfg(test)]
-    pub(crate) fn plain(discipline: &Discipline) -> DisciplineState {
-        match discipline {
-            Discipline::Slurm(params) => DisciplineState::Slurm(Box::new(Slurm::plain(*params))),
-            _ => DisciplineState::new(discipline),
-        }
-    }
-
     fn conservative(replans: bool, by_node: bool) -> DisciplineState {
         DisciplineState::Conservative(Box::new(Conservative::new(replans, by_node)))
     }

@@ -173,17 +173,3 @@ pub fn replay_until(
 ) -> Result<Snapshot, ReplayError> {
     Snapshot::take(StepwiseReplay::new(fleet, jobs, policy, options)?, at)
 }
-
-/// The same replay with the unoptimized reference implementation of each discipline that has one.
-#[cfg(test)]
-pub(crate) fn replay_plainly(
-    fleet: Arc<Fleet>,
-    jobs: &[Job],
-    policy: &Policy,
-    options: ReplayOptions<'_>,
-) -> Result<Run, ReplayError> {
-    let mut driver = StepwiseReplay::new(fleet, jobs, policy, options)?.driver;
-    driver.scheduler.plan_plainly();
-    while driver.advance(SimTime::MAX)? {}
-    Ok(driver.finish())
-}

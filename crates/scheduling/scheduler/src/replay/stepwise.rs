@@ -181,6 +181,12 @@ impl<'a> StepwiseReplay<'a> {
         self.driver.scheduler.throttle = throttle.with_running_jobs(self.driver.cluster.running().len());
     }
 
+    /// Makes every pass give reasons.
+    #[cfg(test)]
+    pub(crate) const fn give_reasons(&mut self) {
+        self.driver.explains_from = Some(SimTime::ZERO);
+    }
+
     /// The estimated computing cost of all scheduling passes so far.
     pub const fn work(&self) -> Work {
         self.driver.scheduler.work

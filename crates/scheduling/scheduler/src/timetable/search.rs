@@ -108,7 +108,10 @@ impl<'a> Search<'a> {
 
     /// The earliest start in [from, before) at which `node` fits one of the job's tasks or its per-node request.
     fn ready_at(&self, node: NodeId, from: SimTime, before: SimTime) -> Option<SimTime> {
-        self.table.earliest_on(node, (self.job, &self.given(node, 1)), from..before, SimTime::MAX)
+        // A node that is reserved whole may still be too small.
+        let given =
+            Some(self.given(node, 1)).filter(|given| given.covers(self.job.request.shape.parts().1))?;
+        self.table.earliest_on(node, (self.job, &given), from..before, SimTime::MAX)
     }
 
     /// How many of the job's nodes or tasks fit in the node's `free` resources.

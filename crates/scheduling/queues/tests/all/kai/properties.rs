@@ -11,6 +11,7 @@ use switchyard_queues::kai::{DRA_LABEL, JobOptions, Portion, SharedGpus};
 use switchyard_queues::{Action, Decision, Job, Pod, PodKey, QueueScheduler, StepKind};
 
 use crate::kai::{NOW, config, job, nodes, queue, with_objects};
+use crate::shortcuts::check_next_cycle;
 
 const LEAVES: [&str; 3] = ["a", "b", "c"];
 const GPU_MIB: u32 = 16_300;
@@ -104,6 +105,7 @@ fn check_last_steps(scheduler: &QueueScheduler, now: SimTime, draws: &Stream) {
 
 /// Runs a cycle, and checks it against the explanation, which takes none of the allocate action's shortcuts.
 fn checked_cycle(scheduler: &mut QueueScheduler, now: SimTime, draws: &mut Stream) -> Vec<Decision> {
+    check_next_cycle(scheduler, now);
     let explanations = scheduler.explain_pending(now, &mut draws.clone());
     check_last_steps(scheduler, now, draws);
     let decisions = scheduler.cycle(now, draws);

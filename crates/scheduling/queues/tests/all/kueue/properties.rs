@@ -101,6 +101,7 @@ fn exercise(scheduler: &mut QueueScheduler, queues: &Queues, events: u64, random
             }
             _ => terminating.drain(..).for_each(|pod| scheduler.replace_pod(pod, now)),
         }
+        crate::shortcuts::check_next_cycle(scheduler, now);
         for decision in scheduler.cycle(now, random) {
             assert!(!decision.steps.is_empty(), "{decision:?}");
             if let Action::Evict(pods, _) = decision.action {

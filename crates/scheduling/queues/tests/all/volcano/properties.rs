@@ -105,6 +105,7 @@ fn exercise(scheduler: &mut QueueScheduler, random: &mut Stream) -> (usize, usiz
             _ => {}
         }
 
+        crate::shortcuts::check_next_cycle(scheduler, now);
         let mut explaining = scheduler.clone();
         explaining.set_explains(true);
         let (decisions, explained) = (settle(scheduler, now), settle(&mut explaining, now));
@@ -186,6 +187,7 @@ fn long_queues_of_alike_jobs_are_served_as_explained() {
             let running: Vec<_> =
                 scheduler.jobs().filter(|job| job.has_enough_pods()).map(|job| job.id).collect();
             running.choose(&mut random).into_iter().for_each(|&job| scheduler.remove_job(job, NOW));
+            crate::shortcuts::check_next_cycle(&scheduler, NOW);
             let mut explained = scheduler.explain_pending(NOW, &mut draws.clone());
             explained.retain(|_, steps| steps.iter().any(|step| step.kind == StepKind::Start));
             let mut started = scheduler.cycle(NOW, &mut draws);

@@ -5,9 +5,9 @@ use switchyard_model::{NodeId, SimTime};
 use super::freed_capacity::{FreedCapacity, Piece};
 use super::reservation_list::Booking;
 use super::{Conservative, at_once};
-use crate::Pending;
 use crate::pass::Pass;
 use crate::timetable::{ByNode, Slot, SlotRequest, Timetable};
+use crate::{Pending, shortcuts};
 
 /// The number of reservations from which gaps are tracked. With fewer, searching the whole timetable is cheaper.
 const LONG_QUEUE: usize = if cfg!(test) { 4 } else { 32 };
@@ -46,7 +46,7 @@ impl Conservative {
 
     fn move_up_in_sums(&mut self, now: SimTime) {
         let Conservative { table, reserved, freed_capacity, gaps, .. } = self;
-        let is_long = reserved.len() >= LONG_QUEUE;
+        let is_long = reserved.len() >= LONG_QUEUE && shortcuts::are_on();
         if is_long {
             gaps.begin(reserved.iter());
             for piece in freed_capacity.since(0) {
@@ -88,7 +88,8 @@ fn better_on_nodes(
     let (now, old, until) = (pass.now, booking.slot.at, booking.until());
     let nodes = table.nodes()?;
     let look = Look { booking, job, nodes, now };
-    let (earlier, elsewhere) = match booking.seen.map(|seen| freed_capacity.since(seen)) {
+    let seen = booking.seen.filter(|_| shortcuts::are_on());
+    let (earlier, elsewhere) = match seen.map(|seen| freed_capacity.since(seen)) {
         Some([]) => return None,
         Some(pieces) if pieces.len() <= nodes.len() && can_be_seen(job) => {
             let earlier = pieces.iter().filter_map(|piece| look.earlier(piece)).min();

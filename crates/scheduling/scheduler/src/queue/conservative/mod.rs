@@ -33,7 +33,7 @@ mod saved;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{JobId, NodeId, Resources, SharedSort, SimTime};
+use switchyard_model::{JobId, NodeId, Resources, SharedSort, SimDuration, SimTime};
 
 use crate::cluster::Rules;
 use crate::pass::Pass;
@@ -358,5 +358,9 @@ fn is_eligible(job: &Pending, pass: &mut Pass<'_>) -> bool {
 fn at_once(job: &Pending, table: &Timetable, pass: &Pass<'_>) -> Option<Slot> {
     let nodes = table.nodes()?;
     let placement = pass.attempt(job, Some(&nodes.cap(job, pass.now))).ok()?;
+    // The licenses that are free now may be reserved before the job ends.
+    let claim = Claim { total: &job.request.total, on: &[], licenses: job.licenses() };
+    let just_now = pass.now + SimDuration::from_micros(1);
+    table.earliest_in_sum(&claim, planned_length(job.spec.limit), pass.now, just_now, SimTime::MAX)?;
     Some(Slot { at: pass.now, on: amounts(&placement) })
 }

@@ -3,9 +3,9 @@
 use switchyard_model::{SharedSort, SimTime};
 
 use super::{Conservative, Waiter, is_eligible};
-use crate::PlacementRule;
 use crate::pass::Pass;
 use crate::timetable::Claim;
+use crate::{PlacementRule, shortcuts};
 
 impl Conservative {
     /// Replans, or extends the last plan if it would come out the same.
@@ -16,7 +16,8 @@ impl Conservative {
         let needs_nodes = !self.table.is_by_node() && self.has_solid_without_slot();
         let due = self.reserved.iter().any(|booking| booking.slot.at <= pass.now);
         let settles = due && self.places_by_rule(pass);
-        if freed || settles || needs_nodes || pass.changes.reordered || self.is_overtaken(pass) {
+        let may_differ = freed || settles || needs_nodes || pass.changes.reordered || !shortcuts::are_on();
+        if may_differ || self.is_overtaken(pass) {
             let planned = self.reserved.take_all().into_iter().map(|booking| booking.who);
             self.aside.extend(planned);
             self.aside.shared_sort_by_key(|who| who.key);
@@ -58,7 +59,8 @@ impl Conservative {
         let plain = pass.cluster.kept().is_empty()
             && self.blocked.is_empty()
             && waiters.iter().all(|who| who.rules.is_none());
-        let may_stop = !pass.explains && plain && (first_fit || !self.table.is_by_node());
+        let may_stop =
+            shortcuts::are_on() && !pass.explains && plain && (first_fit || !self.table.is_by_node());
         while !waiters.is_empty() {
             if may_stop && lasting {
                 while waiters.get(end).is_some_and(|who| !self.could_start_now(who, pass)) {

@@ -107,6 +107,12 @@ impl BackfillConstraint {
         matches!(self.variant, Variant::Machine(_))
     }
 
+    /// Whether [`allows`](Self::allows) can refuse one placement of the job and accept another. That can't be so if the
+    /// reservation names nodes, because the job is then placed around them.
+    pub(crate) fn depends_on_choice_of_nodes(&self, job: &Pending) -> bool {
+        !self.is_on_nodes() && (job.is_exclusive() || self.spare(&Resources::default()).is_none())
+    }
+
     /// The resources reserved on each node, if the reservation names nodes.
     pub(crate) fn reserved(&self) -> Option<Vec<(NodeId, Resources)>> {
         match &self.variant {

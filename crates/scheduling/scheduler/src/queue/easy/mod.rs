@@ -21,7 +21,7 @@ mod shortcuts;
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Placement, Shape, SimTime};
+use switchyard_model::{JobId, Placement, SimTime};
 
 use self::constraint::BackfillConstraint;
 use self::earliest_start::ReservedLicenses;
@@ -29,6 +29,7 @@ use super::reserve::add_holders_of_licenses;
 use super::{Discipline, reservation};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
+use crate::pass::free_capacity::Demand;
 use crate::pass::ranking::Key;
 use crate::releases::Releases;
 use crate::{Machines, Pending, Reservation};
@@ -72,10 +73,12 @@ pub(crate) struct EasyBackfill {
     heads: Vec<Head>,
     /// The first pending job for each combination of node set and advance reservation that isn't represented in `heads`.
     others: Vec<Waiter>,
-    /// Whether a limit refused the nodes chosen for a job. Different nodes may satisfy it later.
+    /// Whether a job that was refused may get other nodes in the next pass, and be allowed to start on them.
     unsettled: bool,
-    /// Requests rejected in this pass because they would delay a reservation.
-    rejections: Vec<((Shape, u32), PassOutcome)>,
+    /// Whether a job would have delayed a head on the nodes that were chosen for it, but might not on others.
+    has_refused_nodes: bool,
+    /// The requests that would delay a reservation. They are forgotten when a job starts or becomes a head.
+    rejections: Vec<(Demand, PassOutcome)>,
 }
 
 impl EasyBackfill {
@@ -95,11 +98,14 @@ impl EasyBackfill {
         match self.find_placement_cached(job, pass) {
             Ok(placement) => {
                 self.update_constraints(job, &placement, pass);
+                self.rejections.clear();
+                self.unsettled |= self.has_refused_nodes;
                 pass.start(job, placement, is_backfill);
             }
             Err(PassOutcome::NoRoom) if !is_backfill => {
                 pass.note(job, PassOutcome::NoRoom);
                 self.become_head(key, job, pass);
+                self.rejections.clear();
             }
             Err(outcome) => {
                 match outcome {
@@ -107,6 +113,8 @@ impl EasyBackfill {
                     PassOutcome::Held(_) => self.unsettled = true,
                     _ => self.wait_behind(key, job),
                 }
+                self.has_refused_nodes |= matches!(outcome, PassOutcome::WouldDelay { .. })
+                    && self.constraints().any(|(_, constraint)| constraint.depends_on_choice_of_nodes(job));
                 pass.note(job, outcome);
             }
         }

@@ -3,7 +3,7 @@
 //! - While jobs only arrive, the heads and their reservations stay valid, so a pass considers just the new jobs.
 //! - Jobs that a dependency, a limit or an array's throttle blocks are skipped in groups.
 //! - Behind the head, an index of the queue finds the jobs that are small or short enough.
-//! - A request that would delay a head isn't placed again in the same pass.
+//! - A request that would delay a head isn't placed again until another job has started.
 
 use switchyard_model::{JobId, Placement, Resources};
 
@@ -14,7 +14,7 @@ use crate::pass::Pass;
 use crate::pass::batch::Skip;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::{Entry, Key, StartFilter};
-use crate::{Discipline, Pending, PlacementRule};
+use crate::{Discipline, Pending, PlacementRule, shortcuts};
 
 /// The most rejected backfill requests that a pass remembers. Searching a longer list would cost as much as it saves.
 const REJECTIONS_MAX: usize = 64;
@@ -22,7 +22,7 @@ const REJECTIONS_MAX: usize = 64;
 impl EasyBackfill {
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
         self.rejections.clear();
-        if !pass.explains
+        if may_skip(pass)
             && !self.unsettled
             && pass.changes.only_arrivals(planned)
             && self.is_cache_valid(pass)
@@ -45,7 +45,7 @@ impl EasyBackfill {
         self.heads.clear();
         self.others.clear();
         self.rejections.clear();
-        self.unsettled = false;
+        (self.unsettled, self.has_refused_nodes) = (false, false);
         self.consider_all(pass);
     }
 
@@ -64,8 +64,8 @@ impl EasyBackfill {
                     |head: &Head| head.constraint.as_ref().is_some_and(|own| own.shadow() < pass.now);
                 behind
                     && !self.heads.iter().any(is_overdue)
-                    // Rules other than first fit may reserve different nodes for the head once other jobs have started.
-                    && (first_fit || !self.heads.iter().any(on_nodes))
+                    // Rules other than first fit may choose different nodes once other jobs have arrived or started.
+                    && (first_fit || !self.has_refused_nodes && !self.heads.iter().any(on_nodes))
                     && self.heads.iter().all(|head| is_still_head(head.waiter.key, pass))
             }
             None => pass.ranking.len() == pass.changes.arrived.len(),
@@ -86,9 +86,9 @@ impl EasyBackfill {
     fn consider_all(&mut self, pass: &mut Pass<'_>) {
         let skip = &pass.skip();
         let mut queue = pass.ranking.entries_except(skip);
-        if pass.explains || !pass.cluster.is_uniform() {
+        if !may_skip(pass) || !pass.cluster.is_uniform() {
             for entry in queue {
-                if !pass.explains && !self.heads.is_empty() && is_full(&pass.room.free()) {
+                if may_skip(pass) && !self.heads.is_empty() && is_full(&pass.room.free()) {
                     break;
                 }
                 self.consider_entry(entry, skip, pass);
@@ -148,11 +148,13 @@ impl EasyBackfill {
         pass: &Pass<'_>,
     ) -> Result<Placement, PassOutcome> {
         let end = pass.now + job.spec.limit;
-        // Spare capacity only shrinks during a pass. So a job that runs past every shadow time is refused if
-        // the same request was refused earlier.
-        let request = (job.request.shape, job.machines.id);
-        let is_cacheable =
-            job.rules.is_none() && self.constraints().all(|(_, constraint)| end > constraint.shadow());
+        // A job that runs past every shadow time is refused if the same request just was. A script may place any two jobs
+        // differently.
+        let request = pass.room.demand(job);
+        let is_cacheable = shortcuts::are_on()
+            && job.rules.is_none()
+            && pass.room.custom().is_none()
+            && self.constraints().all(|(_, constraint)| end > constraint.shadow());
         if let Some((_, outcome)) =
             self.rejections.iter().find(|(refused, _)| is_cacheable && *refused == request)
         {
@@ -167,6 +169,11 @@ impl EasyBackfill {
         }
         placement
     }
+}
+
+/// Whether the pass may leave out jobs that can't start. It may not if each of them needs a reason.
+fn may_skip(pass: &Pass<'_>) -> bool {
+    !pass.explains && shortcuts::are_on()
 }
 
 /// Whether a blocked job's backfill constraint can be reused. It can't if the job hit a limit, or if its nodes may

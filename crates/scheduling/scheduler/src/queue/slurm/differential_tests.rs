@@ -11,8 +11,9 @@ use switchyard_model::{
 };
 
 use super::{PlanOn, SlurmParams};
-use crate::replay::replay_plainly;
-use crate::{Discipline, Multifactor, Order, Policy, Preempt, ReplayOptions, StepwiseReplay, replay};
+use crate::{
+    Discipline, Multifactor, Order, Policy, Preempt, ReplayOptions, StepwiseReplay, replay, shortcuts,
+};
 
 const QOS: [&str; 3] = ["low", "middle", "high"];
 
@@ -229,7 +230,7 @@ proptest! {
         let policy = Policy { order, discipline: Discipline::Slurm(params), preempt, ..Policy::named("slurm").unwrap() };
         let options = || ReplayOptions { site: limited_site(most_jobs, most_cpus), ..ReplayOptions::default() };
         let fast = replay(Arc::clone(&fleet), &jobs, &policy, options()).unwrap();
-        prop_assert_eq!(fast, replay_plainly(fleet, &jobs, &policy, options()).unwrap());
+        prop_assert_eq!(fast, shortcuts::without(|| replay(fleet, &jobs, &policy, options())).unwrap());
     }
 
     #[test]
@@ -239,7 +240,7 @@ proptest! {
         let policy = Policy { order, discipline: Discipline::Slurm(params), preempt, ..Policy::named("slurm").unwrap() };
         let options = || ReplayOptions { site: site(&[]), ..ReplayOptions::default() };
         let fast = replay(Arc::clone(&fleet), &jobs, &policy, options()).unwrap();
-        prop_assert_eq!(fast, replay_plainly(fleet, &jobs, &policy, options()).unwrap());
+        prop_assert_eq!(fast, shortcuts::without(|| replay(fleet, &jobs, &policy, options())).unwrap());
     }
 }
 
@@ -253,7 +254,7 @@ proptest! {
         let policy = Policy { order, discipline, preempt, ..Policy::named("slurm").unwrap() };
         let options = || ReplayOptions { site: site(&kept), ..ReplayOptions::default() };
         let fast = replay(Arc::clone(&fleet), &jobs, &policy, options()).unwrap();
-        let plain = replay_plainly(fleet, &jobs, &policy, options()).unwrap();
+        let plain = shortcuts::without(|| replay(fleet, &jobs, &policy, options())).unwrap();
         prop_assert_eq!(fast, plain);
     }
 }

@@ -84,11 +84,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{JobConstraints, JobId, Limits, SimDuration, SimTime};
 
-use crate::Cluster;
 use crate::cluster::Pending;
 use crate::pass::Pass;
 use crate::pass::batch::Skip;
 use crate::pass::ranking::Entry;
+use crate::{Cluster, shortcuts};
 
 use crate::pass::standstill::Standstill;
 use caps::Caps;
@@ -135,9 +135,6 @@ pub(crate) struct Slurm {
     will_run: WillRun,
     /// The last cycle's planned slots, for display.
     planned: BTreeMap<JobId, Slot>,
-    /// Whether cycles use the unoptimized reference implementation.
-    #[cfg(test)]
-    plain: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -149,12 +146,6 @@ struct Timers {
 impl Slurm {
     pub(crate) fn new(params: SlurmParams) -> Self {
         Slurm { params, will_run: WillRun::new(params.resolution()), ..Slurm::default() }
-    }
-
-    /// The unoptimized reference implementation.
-    #[cfg(test)]
-    pub(crate) fn plain(params: SlurmParams) -> Self {
-        Slurm { plain: true, ..Slurm::new(params) }
     }
 
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
@@ -200,7 +191,7 @@ impl Slurm {
         self.timers = Some(timers);
         if !pass.is_without_effect() {
             self.unsettle();
-        } else if pass.standstill == Standstill::NobodyFits && !self.is_plain_cycle() {
+        } else if pass.standstill == Standstill::NobodyFits {
             self.sleeps_until = SimTime::MAX;
         } else if !pass.ranks_move_between_ticks() && !pass.may_be_among_the_last() {
             let main = self.main_settled.max(pass.throttle.passes_resume);
@@ -228,10 +219,7 @@ impl Slurm {
 
     /// Whether this pass's result stays valid until the next event.
     fn may_settle(&self, pass: &Pass<'_>) -> bool {
-        !pass.explains
-            && pass.is_without_effect()
-            && self.completing.held().is_empty()
-            && !self.is_plain_cycle()
+        !pass.explains && pass.is_without_effect() && self.completing.held().is_empty() && shortcuts::are_on()
     }
 
     const fn unsettle(&mut self) {
@@ -245,7 +233,7 @@ impl Slurm {
         if changes.anew {
             let completing = std::mem::take(&mut self.completing);
             let preemptor = std::mem::take(&mut self.preemptor).without_timers();
-            *self = Slurm { timers: self.timers, completing, preemptor, ..self.fresh() };
+            *self = Slurm { timers: self.timers, completing, preemptor, ..Slurm::new(self.params) };
         }
         for &job in changes.started.iter().chain(&changes.withdrawn) {
             self.forget(job);
@@ -311,19 +299,9 @@ impl Slurm {
         self.planned.remove(&job);
     }
 
-    /// A new scheduler with the same parameters and no accumulated state.
-    fn fresh(&self) -> Slurm {
-        Slurm {
-            #[cfg(test)]
-            plain: self.plain,
-            ..Slurm::new(self.params)
-        }
-    }
-
     fn main_pass(&mut self, pass: &mut Pass<'_>, line: Option<&[Entry]>, full: bool) {
-        let (skip, unused) = (&Skip::dependents(), &Skip::default());
-        let queue =
-            queue_order::entries(pass.ranking, line, if self.is_plain_cycle() { unused } else { skip });
+        let skip = &Skip::dependents();
+        let queue = queue_order::entries(pass.ranking, line, skip);
         let preemptor = &mut self.preemptor;
         let preempts = pass.policy.preempt.is_some();
         main_pass::main_pass(pass, queue, skip, &self.params, full, |pass, turn| match turn {
@@ -344,12 +322,8 @@ impl Slurm {
         }
         let common = self.common();
         self.indexed_timeline.expect(common, self.completing.held());
-        let hasty = !pass.explains && common != NeededByAll::Nothing;
-        if hasty
-            && !common.is_in(&pass.room.free())
-            && !self.is_plain_cycle()
-            && pass.policy.preempt.is_none()
-        {
+        let hasty = !pass.explains && common != NeededByAll::Nothing && shortcuts::are_on();
+        if hasty && !common.is_in(&pass.room.free()) && pass.policy.preempt.is_none() {
             self.cycle_settled = SimTime::MAX;
             return;
         }
@@ -372,27 +346,20 @@ impl Slurm {
         }
     }
 
-    /// Whether cycles use the reference implementation, which never skips one.
-    const fn is_plain_cycle(&self) -> bool {
-        #[cfg(test)]
-        return self.plain;
-        #[cfg(not(test))]
-        false
-    }
-
     fn plan(&mut self, pass: &mut Pass<'_>, entries: &[Entry], hasty: bool) -> Outcome {
-        let queue = Queue { entries, hasty: hasty && !self.is_plain_cycle() };
+        let queue = Queue { entries, hasty };
         let preemption = &mut PreemptivePlan::new(&mut self.preemptor, pass, entries);
         if self.params.plan_on == PlanOn::WillRun {
+            // The reference selector knows no topology.
             #[cfg(test)]
-            if self.plain {
+            if !shortcuts::are_on() && pass.room.topology.layout().is_none() {
                 self.will_run.plain.get_or_insert_default();
             }
             self.will_run.expect(self.completing.held());
             return cycle::cycle(pass, &queue, &self.params, &mut self.will_run, &mut self.memo, preemption);
         }
         #[cfg(test)]
-        if self.plain {
+        if !shortcuts::are_on() {
             let mut plain = reference::Plain::expecting(self.completing.held());
             return cycle::cycle(pass, &queue, &self.params, &mut plain, &mut self.memo, preemption);
         }
@@ -402,13 +369,13 @@ impl Slurm {
     /// The queue entries that a backfill cycle could reach within `bf_max_job_test`, in queue order.
     fn within_reach(&self, pass: &mut Pass<'_>, line: Option<&[Entry]>) -> Vec<Entry> {
         let ranking = pass.ranking;
-        let (skip, unused) = (&Skip::dependents(), &Skip::default());
-        let queue = queue_order::entries(ranking, line, if self.is_plain_cycle() { unused } else { skip })
-            .inspect(arrays::limit_tasks(pass, &self.params, skip));
+        let skip = &Skip::dependents();
+        let queue =
+            queue_order::entries(ranking, line, skip).inspect(arrays::limit_tasks(pass, &self.params, skip));
         let most = self.params.bf_max_job_test as usize + pass.starts.len();
         let has_caps = Caps::exist(&self.params);
         let mut entries = Vec::with_capacity(most.min(ranking.len()));
-        if ranking.len() <= most || self.is_plain_cycle() {
+        if ranking.len() <= most || !shortcuts::are_on() {
             entries.extend(queue);
         } else if !has_caps
             && self.odd.is_empty()
