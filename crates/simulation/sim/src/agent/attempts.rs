@@ -26,6 +26,8 @@ struct Attempt {
     saved_at_stop: Option<SimDuration>,
     /// How many of its nodes have not launched it yet.
     unlaunched: usize,
+    /// How many of its nodes have not ended it yet, if that is tracked.
+    unended: Option<usize>,
     /// The failure that stopped it, if that was a part or a random or recorded failure.
     cause: Option<FailureCause>,
 }
@@ -39,6 +41,7 @@ impl Attempt {
             saved: None,
             saved_at_stop: None,
             unlaunched: 0,
+            unended: None,
             cause: None,
         }
     }
@@ -134,7 +137,8 @@ impl AttemptProgress {
     ) {
         let attempt = self.entry(job, truth, state);
         attempt.saved = attempt.saved(AttemptId::of(job), state);
-        if attempt.saved_at_stop.is_none() {
+        // Behind a partition, a job can be over long before the control plane hears of it.
+        if attempt.saved_at_stop.is_none() && attempt.unended != Some(0) {
             attempt.progress.set_rate(now, rate);
         }
     }
@@ -148,6 +152,13 @@ impl AttemptProgress {
     pub(super) fn launched(&mut self, part: AttemptId) {
         if let Some(attempt) = self.attempts.get_mut(&part) {
             attempt.unlaunched = attempt.unlaunched.saturating_sub(1);
+        }
+    }
+
+    /// The attempt has come to its end on one more node.
+    pub(super) fn ended(&mut self, part: AttemptId) {
+        if let Some(Attempt { unended: Some(nodes), .. }) = self.attempts.get_mut(&part) {
+            *nodes = nodes.saturating_sub(1);
         }
     }
 
@@ -239,7 +250,8 @@ impl AttemptProgress {
                             self.timers.insert(AttemptId { job, attempt }, timer);
                         }
                         let progress = self.continued(AttemptId { job, attempt }, progress);
-                        Attempt { unlaunched: placement.0.len(), ..Attempt::new(at, progress) }
+                        let nodes = placement.0.len();
+                        Attempt { unlaunched: nodes, unended: Some(nodes), ..Attempt::new(at, progress) }
                     }
                     (None, Some(saved)) => Attempt::nominal(at, truth, saved),
                     (None, None) => return,

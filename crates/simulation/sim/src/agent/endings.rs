@@ -93,6 +93,7 @@ impl Agent {
             Arc::make_mut(&mut self.parts).insert(part, ended).as_deref()
         {
             context.operations.part_ended(self.node, part.job, share.gpus);
+            context.progress.ended(part);
         }
         context.part_ends(part, self.node);
         let ended = Wire::Ended { node: self.node, part, outcome, at: context.now };

@@ -140,3 +140,21 @@ fn a_part_that_does_not_exist_is_refused() {
     assert_eq!(refusal, Err(CommandError::FaultTarget(FaultKind::NicSlow)));
     assert!(world.operations().active().is_empty());
 }
+
+#[test]
+fn a_fault_after_a_job_has_ended_unreported_costs_it_nothing() {
+    let useful = |faults: &[Value]| {
+        let job = json!({"nodes": 1, "runs": "100 s", "limit": "1000 s", "profile": "data-parallel"});
+        let mut world =
+            world_at(90, json!({"hardware": "dgx-h100", "nodes": 2, "workload": {"jobs": [job]}}));
+        apply(&mut world, json!({"partition": ["n0"]})).unwrap();
+        for command in faults.iter().chain([&json!("heal")]) {
+            pass(&mut world, 60 / faults.len().max(1) as u64);
+            apply(&mut world, command.clone()).unwrap();
+        }
+        pass(&mut world, 60);
+        assert_eq!(record(&world, 1).state, JobState::Finished(Outcome::Completed));
+        world.goodput().unwrap().time().useful
+    };
+    assert_eq!(useful(&[json!({"inject": nvswitch("n0")}), json!({"repair": nvswitch("n0")})]), useful(&[]));
+}
