@@ -98,8 +98,16 @@ function replaced(kind, name) {
   if (!((kind, name) in known)) known[kind, name] = kind (++total[kind])
   return known[kind, name]
 }
+function shape(keys, pattern,    all, count) {
+  for (count = split(keys, all, " "); count; count--) shapes[all[count]] = pattern
+}
+# Slurm may add a name to any value, so only the start that has the expected shape is kept. The default is a number or a time.
+function safe_part(key, value) {
+  return match(value, key in shapes ? shapes[key] : NUMBER) ? substr(value, 1, RLENGTH) : ""
+}
 function value_of(key, value,    names, count, at, sign) {
-  if (!anonymous || !(key in kinds) || (key ~ /^Allow/ && value == "ALL")) return value
+  if (!anonymous || (key ~ /^Allow/ && value == "ALL")) return value
+  if (!(key in kinds)) return safe_part(key, value)
   count = split(value, names, ",")
   value = ""
   for (at = 1; at <= count; at++) {
@@ -134,7 +142,7 @@ function pairs(    at, key, value) {
     if (!((section, key) in kept) || value ~ /^(\(null\)|N\/A|None|Unknown|\*)?$/) continue
     if (key == "UserId") sub(/\(.*/, "", value)
     # Some reasons go on with names of accounts or QOS.
-    if (key == "Reason" && anonymous && !sub(/_to_use_this_partition.*/, "", value)) sub(/[^A-Za-z].*/, "", value)
+    if (key == "Reason" && anonymous && sub(/_to_use_this_partition.*/, "", value)) { record = record " Reason=" value; continue }
     record = record " " key "=" value_of(key, value)
   }
 }
@@ -162,6 +170,17 @@ BEGIN {
   kinds["AllowQos"] = kinds["DenyQos"] = "qos"
   kinds["AllowGroups"] = kinds["Groups"] = "group"
   kinds["Reservation"] = kinds["ReservationName"] = "reservation"
+  NUMBER = "^(UNLIMITED|INFINITE|NONE|None|Unknown|Partition_Limit|parent|YES|Yes|NO|No|[-0-9:.,*/_%@+]+([KMGTP][-0-9:]*)?)"
+  shape("State JobState", "^[-A-Z_+*~#!%$@^]+")
+  shape("Reason", "^[A-Za-z]+")
+  shape("Flags PreemptMode OverSubscribe Exclusive SelectTypeParameters", "^[A-Za-z0-9_,:=]+")
+  shape("Dependency", "^((after[a-z]*|singleton)[0-9:_*+]*([(](unfulfilled|failed)[)])?[,?]?)+")
+  # These hold the names that -a keeps.
+  shape("Cluster Partition Partitions PartitionName NodeName Nodes NodeList ReqNodeList ExcNodeList SchedNodeList " \
+    "SwitchName Switches BlockName AggregatedBlock Topology Features AvailableFeatures Licenses LicenseName Gres GresUsed " \
+    "GRES GRES_IDX TRES ReqTRES AllocTRES CfgTRES TRESBillingWeights CpusPerTres MemPerTres TresPerJob TresPerNode " \
+    "TresPerSocket TresPerTask GrpTRES GrpTRESMins GrpTRESRunMins MaxTRES MaxTRESPerNode MaxTRESMins MaxTRESPU MaxTRESPA " \
+    "MinTRES MaxTRESRunMinsPU MaxTRESRunMinsPA", "^[^ ]+")
   print "# switchyard-snapshot 1 " moment
 }
 $1 != section {
@@ -182,7 +201,7 @@ section == "configuration" {
 section == "qos" || section == "associations" || section == "history" {
   if (!columns) { columns = split($0, header, "|"); print; next }
   if (section == "history" && /\|(PENDING|RUNNING|SUSPENDED)\|/) next
-  sub(/CANCELLED by [0-9]+/, "CANCELLED")
+  sub(/CANCELLED by [^|]*/, "CANCELLED")
   split($0, field, "|")
   for (at = 1; at <= columns; at++) printf "%s%s", value_of(header[at], field[at]), (at < columns ? "|" : "\n")
   next

@@ -79,6 +79,14 @@ fn names_are_replaced_alike_everywhere() {
 }
 
 #[test]
+fn a_name_that_slurm_adds_to_any_other_value_is_dropped() {
+    let additions = r#"jobs_() { sed -E 's/(JobState|Priority|Dependency|TimeLimit)=[0-9A-Za-z:]+/&(secret)/' "$FILES/jobs.txt"; }
+        sacct() { printf '%s\n' 'JobIDRaw|User|State|Timelimit|CanceledBy' '1|secret|CANCELLED by secret|1:00 secret|secret'; }"#;
+    let (_, text) = run("additions", additions, &["-a"]);
+    assert!(!text.contains("secret") && text.contains("|CANCELLED|1:00|\n"), "{text}");
+}
+
+#[test]
 fn the_fields_of_newer_releases_are_kept() {
     let newer = r#"jobs_() { awk '{ sub(/TimeMin=N.A/, "TimeMin=00:02:00"); sub(/JobName=.*/, "& SLUID=s0A"); print }
         /StdOut=/ { print "   SegmentSize=8" }' "$FILES/jobs.txt"; }"#;
