@@ -55,8 +55,9 @@ impl Simulation {
         let request = RunRequest { replicates, ..RunRequest::new(options.spec(FrontEnd::Replay)?, input) };
         let changes = items(&changes.into());
         let mut session = options.session;
-        let asked = what_if::WhatIf::open(request, &changes, &|policy| self.customize(policy), &mut session)?;
-        let answer = asked.study.answer(&asked.question, &mut |count, task| pool.run(count, task))?;
+        let mut asked =
+            what_if::WhatIf::open(request, &changes, &|policy| self.customize(policy), &mut session)?;
+        let answer = asked.answer(&mut |count, task| pool.run(count, task))?;
 
         crate::warnings::about_answer(&answer, asked.study.seeds.len(), &session);
         let is_new = |worse: &&Bar| answer.bars.iter().all(|bar| bar.metric != worse.metric);

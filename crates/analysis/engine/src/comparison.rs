@@ -21,6 +21,7 @@ use crate::verdict::{Mismatch, Side, Verdict, judge};
 pub const NOTHING: &str = "-";
 
 /// The policies, cluster and workloads of a comparison.
+#[derive(Clone)]
 pub struct Design {
     /// The baseline's cluster.
     pub cluster: Cluster,

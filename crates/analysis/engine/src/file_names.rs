@@ -13,6 +13,9 @@ use crate::cluster::Cluster;
 /// The class of the nodes that Switchyard makes up: `n01`, `n02` and so on.
 const BUILT_IN_CLASS: &str = "n";
 
+/// What the readers call a missing user or account.
+const MISSING: &str = "unknown";
+
 /// A list of names for each kind of thing, in alphabetical order.
 ///
 /// Links store positions in these lists, so neither a list's kind nor its contents may change.
@@ -98,6 +101,15 @@ impl FileNames {
         self.0.is_empty()
     }
 
+    /// Whether any list has a name that needs a pseudonym.
+    pub fn has_names(&self) -> bool {
+        self.names().next().is_some()
+    }
+
+    fn names(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().flat_map(|(_, names)| names).map(|name| &**name).filter(|name| *name != MISSING)
+    }
+
     /// The kind of the first list that has this name, and its position there, counted from 1.
     pub fn position(&self, name: &str) -> Option<(&'static str, usize)> {
         self.0.iter().find_map(|(kind, names)| {
@@ -111,16 +123,31 @@ impl FileNames {
         Some(names.get(position.checked_sub(1)?)?)
     }
 
-    /// Maps each name to one such as `user-07`. They sort like the names, which can break ties.
-    /// Numbers need none, and neither does the readers' name for a missing user or account.
-    pub fn pseudonyms(&self) -> BTreeMap<Arc<str>, String> {
-        let all = self.0.iter().rev().flat_map(|(kind, names)| {
-            let digits = names.len().to_string().len();
-            names.iter().zip(1..).map(move |(name, number): (_, usize)| {
-                (Arc::clone(name), format!("{kind}-{number:0digits$}"))
+    /// The names that occur in a text, in any case, other than as part of a longer word.
+    pub fn found_in(&self, text: &str) -> Vec<&str> {
+        let text = text.to_lowercase();
+        let is_found = |name: &&str| {
+            text.match_indices(&name.to_lowercase()).any(|(start, found)| {
+                !text[..start].ends_with(char::is_alphanumeric)
+                    && !text[start + found.len()..].starts_with(char::is_alphanumeric)
             })
-        });
-        all.filter(|(name, _)| name.parse::<i64>().is_err() && &**name != "unknown").collect_tree()
+        };
+        self.names().filter(is_found).collect_tree::<BTreeSet<_>>().into_iter().collect()
+    }
+
+    /// A name such as `user-07`. Pseudonyms sort like the names, which can break ties.
+    pub fn pseudonym(&self, kind: &str, name: &str) -> Option<String> {
+        let (_, names) = self.0.iter().find(|(own, _)| *own == kind).filter(|_| name != MISSING)?;
+        let number = names.binary_search_by(|other| (**other).cmp(name)).ok()? + 1;
+        Some(format!("{kind}-{number:0digits$}", digits = names.len().to_string().len()))
+    }
+
+    /// Each name with its pseudonym, for a caller that can't tell their kinds. Numbers are left out, since it couldn't
+    /// tell those from other values either.
+    pub fn pseudonyms(&self) -> BTreeMap<Arc<str>, String> {
+        let all = self.0.iter().rev().flat_map(|(kind, names)| names.iter().map(move |name| (*kind, name)));
+        let named = all.filter(|(_, name)| name.parse::<i64>().is_err());
+        named.filter_map(|(kind, name)| Some((Arc::clone(name), self.pseudonym(kind, name)?))).collect_tree()
     }
 }
 

@@ -2,6 +2,7 @@
 
 #![allow(missing_docs, reason = "internal; many fields need no more than their names")]
 
+pub mod anonymizer;
 mod attempts;
 pub mod cluster;
 pub mod cluster_builder;

@@ -29,6 +29,15 @@ pub struct Portable {
     pub names: Names,
 }
 
+/// The scripts of a scenario's policies and interventions.
+pub(crate) fn scripts(scenario: &Scenario) -> impl Iterator<Item = &str> {
+    let stored = scenario.policies.iter().filter_map(|policy| Some(policy.script()?.text()));
+    stored.chain(scenario.interventions.iter().filter_map(|intervention| match &intervention.command {
+        Command::SetScript(text) => Some(&**text),
+        _ => None,
+    }))
+}
+
 impl Portable {
     /// Fails if the run has a scheduler that no file can hold, or one that needs the input table.
     pub fn check_policies(&self) -> Result<(), String> {
@@ -57,12 +66,7 @@ impl Portable {
 
     /// An extra column of the input table that one of the scripts may read.
     fn column_in_scripts(&self) -> Option<&str> {
-        let stored = self.scenario.policies.iter().filter_map(|policy| Some(policy.script()?.text()));
-        let set = self.scenario.interventions.iter().filter_map(|intervention| match &intervention.command {
-            Command::SetScript(text) => Some(&**text),
-            _ => None,
-        });
-        let scripts: Vec<&str> = stored.chain(set).collect();
+        let scripts: Vec<&str> = scripts(&self.scenario).collect();
         let is_read = |name: &str| {
             let is_in_word = |letter: char| letter.is_alphanumeric() || letter == '_';
             let is_field = |text: &str| {

@@ -8,9 +8,10 @@ use switchyard_model::Job;
 use switchyard_sim::{Scenario, WorkloadSource};
 
 use crate::file_names::{FileNames, rename_parts};
+use crate::portable::scripts;
 
-/// What separates a name from the rest of a text, as in `recorded:NAME#2`, `gpu:NAME`, `NAME|NAME` or a script's literal.
-const SEPARATORS: [char; 4] = [':', '#', '|', '"'];
+/// What separates a name from the rest of a text, as in `recorded:NAME#2`, `gpu:NAME` or `NAME|NAME`.
+const SEPARATORS: [char; 3] = [':', '#', '|'];
 /// The keys whose values are always Switchyard's own words, even if something is named the same.
 const FIXED: [&str; 9] =
     ["scope", "policy", "hardware", "profile", "profiles", "naming", "kind", "order", "discipline"];
@@ -22,13 +23,17 @@ const NOTES: [&str; 2] = ["annotations", "managedFields"];
 /// `jobs` are those that the scenario lists or generates.
 pub(crate) fn apply(scenario: &Scenario, jobs: &[Job]) -> Result<Scenario, String> {
     let queues = scenario.queues.as_ref().map(Arc::as_ref);
-    let mut pseudonyms =
-        FileNames::of(jobs, &scenario.environment.site, scenario.fleet.as_ref(), queues).pseudonyms();
+    let names = FileNames::of(jobs, &scenario.environment.site, scenario.fleet.as_ref(), queues);
+    let mut pseudonyms = names.pseudonyms();
     if matches!(scenario.workload, WorkloadSource::Generate { .. }) {
         // The generator would go on using its own names.
         for name in jobs.iter().flat_map(|job| [&job.spec.user, &job.spec.account]) {
             pseudonyms.remove(name);
         }
+    }
+    let mut in_scripts = scripts(scenario).flat_map(|script| names.found_in(script));
+    if let Some(name) = in_scripts.find(|name| pseudonyms.contains_key(*name)) {
+        return Err(format!("its script contains the name \"{name}\", which a link must not reveal"));
     }
     let mut json = serde_json::to_value(scenario).map_err(|error| error.to_string())?;
     if let Some(name) = json.pointer_mut("/fleet/name") {

@@ -69,3 +69,42 @@ fn the_reports_and_links_of_the_library() {
         assert_unmarked(&scenario.to_json());
     }
 }
+
+#[test]
+fn a_name_that_is_an_ordinary_word_or_a_number_gets_a_pseudonym_too() {
+    for name in ["max", "7", "a"] {
+        // One job at a time runs, although the cluster has room for all of them.
+        let row = |job: u32| format!("{job},0,{},600,1,2,{name}\n", job * 600);
+        let rows: String = (0..200).map(row).chain(["200,0,0,60,4,32,other\n".to_owned()]).collect();
+        let (jobs, report) = (scratch("ordinary.csv"), scratch("ordinary.html"));
+        fs::write(&jobs, format!("job_id,submit,start,runtime,nodes,gpus,user\n{rows}")).unwrap();
+        let [jobs, path] = [&jobs, &report].map(|path| path.to_str().unwrap());
+        for question in [["--policies", "fcfs,easy"], ["--what-if", "nodes=+1"]] {
+            let cluster = ["--nodes", "8", "--gpus", "8", "--cpus", "8", "--policies", "easy"];
+            let cluster = if question[0] == "--policies" { &cluster[..6] } else { &cluster };
+            let said = switchyard(&[&["compare", jobs, "--html", path], cluster, &question].concat());
+            assert!(
+                said.out.replace('\n', " ").contains(&format!("for user {name}")),
+                "{}{}",
+                said.out,
+                said.err
+            );
+            let html = fs::read_to_string(&report).unwrap();
+            assert!(
+                html.contains("for user user-1") && !html.contains(&format!("for user {name}")),
+                "{html}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_library_link_refuses_a_script_with_a_name() {
+    let [jobs, conf, _] = inputs("script");
+    let script = format!("fn priority(job) {{ #{{ {MARKER}vision: 2 }}[job.team] ?? 0 }}");
+    let replay =
+        Simulation::new().set("trace", jobs).set("slurm_conf", conf).set("script", script).replay().unwrap();
+    let refusal = replay.scene().unwrap().link(LOCAL_PAGE).unwrap_err().to_string();
+    assert!(refusal.contains("its script contains the name"), "{refusal}");
+    assert_unmarked(&replay.report().unwrap());
+}

@@ -93,8 +93,8 @@ fn the_report_escapes_the_users_text() {
     (answer.labels, answer.headline) = ([hostile(), hostile()], format!("{0} {0}", hostile()));
     (answer.detail, answer.method, answer.bottleneck) = (hostile(), hostile(), Some(hostile()));
     (answer.notes, answer.caveats, answer.causes) = (vec![hostile()], vec![hostile()], answer.bars.clone());
-    let page =
-        what_if_page(&answer, None, &Source { command: hostile(), paths: Vec::new() }, &Default::default());
+    let answer = switchyard_engine::what_if::Anonymized { answer, anonymizer: Default::default() };
+    let page = what_if_page(&answer, None, &Source { command: hostile(), paths: Vec::new() });
     assert!(page.contains("<h1>&lt;script&gt;&amp;</h1>") && !page.contains("<script"), "{page}");
 }
 

@@ -8,7 +8,6 @@ use std::sync::OnceLock;
 use serde_json::Value;
 use switchyard_engine::compare::{Keep, Runs};
 use switchyard_engine::comparison::{self, Design};
-use switchyard_engine::file_names::FileNames;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::what_if::{self, Answer};
 use switchyard_format::{count, described, percent, span};
@@ -106,11 +105,8 @@ impl Parts for Replay {
     }
 
     fn page(&self) -> Result<String, Error> {
-        let title = format!("{} under {}", self.single.instance.workload.name, self.policy());
-        let (plots, run) = (self.plots()?, &self.single.run);
-        let mut names = FileNames::of_run(run.trace.as_ref().map(|trace| &*trace.workload), &run.cluster);
-        names.add("job", &mut plots.names.jobs().map(|(_, name)| name));
-        Ok(report::replay_page(&title, &super::without_repeats(self.brief()), &plots, &self.call, &names))
+        let results = (&self.single, &self.trial, self.recorded.as_ref());
+        Ok(report::replay_page(results, self.notes(), super::without_repeats, self.plots()?, &self.call))
     }
 }
 
@@ -243,7 +239,7 @@ impl Parts for WhatIf {
         let sides = self.kept.sides()?.as_ref();
         let comparison = sides.map(|(design, trials)| comparison::Comparison::new(design, trials));
         let AskedRuns { asked, answer, call, .. } = &*self.kept;
-        Ok(report::what_if_page(answer, comparison.as_ref(), call, &asked.file_names(answer)))
+        Ok(report::what_if_page(&asked.anonymized(answer)?, comparison.as_ref(), call))
     }
 }
 

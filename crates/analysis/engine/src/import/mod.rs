@@ -141,6 +141,11 @@ pub struct Import {
 }
 
 impl Import {
+    /// Whether any file other than the sample's is open.
+    pub fn has_own_files(&self) -> bool {
+        self.entries.iter().any(|entry| !entry.is_sample)
+    }
+
     /// Adds files that were opened together. Each replaces an earlier one with the same name. Returns the files that were
     /// removed to make room.
     pub fn add(&mut self, files: Vec<InputFile>) -> Vec<InputFile> {

@@ -53,7 +53,7 @@ pub use measure::Measures;
 use measure::Wanted;
 pub use question::{Change, Question};
 pub use recorded::Recorded;
-pub use request::WhatIf;
+pub use request::{Anonymized, WhatIf};
 use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
 use switchyard_inputs::{Error, StopCheck};
 use switchyard_model::{Oracle, SimDuration, SimTime};
@@ -63,6 +63,7 @@ use switchyard_settings::mix::Mix;
 use switchyard_workload::{Shake, Workload};
 pub use teams::TeamChange;
 
+use crate::anonymizer::Anonymizer;
 pub use crate::cluster::Cluster;
 use crate::executor::in_order;
 use crate::load::Load;
@@ -108,6 +109,8 @@ pub struct Study {
     fits_poorly: bool,
     /// The file that the question's script came from.
     script_name: Option<String>,
+    /// Has names to replace while an answer is worded for a report.
+    anonymizer: Arc<Anonymizer>,
     stop: Stop,
 }
 
@@ -131,7 +134,7 @@ pub type Executor<'a> = crate::executor::Executor<'a, Measures>;
 
 impl Study {
     /// A study of jobs without recorded waits.
-    pub const fn new(cluster: Cluster, jobs: Jobs, seeds: Vec<u64>) -> Study {
+    pub fn new(cluster: Cluster, jobs: Jobs, seeds: Vec<u64>) -> Study {
         Study {
             cluster,
             jobs,
@@ -140,6 +143,7 @@ impl Study {
             ceilings: Vec::new(),
             fits_poorly: false,
             script_name: None,
+            anonymizer: Arc::default(),
             stop: Stop(None),
         }
     }
@@ -194,7 +198,7 @@ impl Study {
         }?;
         answer.notes = [assumptions, answer.notes].concat();
         Ok(match check {
-            Some(check) => answer.with_check(check),
+            Some(check) => answer.with_check(self.anonymizer.check(&check)),
             None => answer,
         })
     }

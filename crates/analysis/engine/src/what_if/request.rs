@@ -11,7 +11,8 @@ use switchyard_scheduler::metrics::{MetricsOptions, SizeOf};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Effect, Group, OF_CONF, RunSpec, Setting, Unused, table};
 
-use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Stop, Study};
+use super::{Answer, Change, Cluster, Jobs, Measures, Question, Recorded, Stop, Study};
+use crate::anonymizer::Anonymizer;
 use crate::compare::{Keep, Wanted};
 use crate::comparison::Design;
 use crate::executor::Executor;
@@ -32,6 +33,14 @@ pub struct WhatIf {
     pub question: Question,
     pub unused: Vec<Unused>,
     baseline: ResolvedRun,
+    /// The results of each batch of replays that the answer took.
+    batches: Vec<Vec<Measures>>,
+}
+
+/// An answer for a report, and the anonymizer for the rest of that report.
+pub struct Anonymized {
+    pub answer: Answer,
+    pub anonymizer: Arc<Anonymizer>,
 }
 
 impl WhatIf {
@@ -119,15 +128,38 @@ impl WhatIf {
         unused.extend(baseline.trace.as_ref().and_then(|trace| trace.priorities.unused(policies)));
         unused::check_quotas(&unused, &request)?;
         unused::say(&unused, session);
-        Ok(WhatIf { study, question, unused, baseline })
+        Ok(WhatIf { study, question, unused, baseline, batches: Vec::new() })
     }
 
-    /// The names in the files of both sides.
-    pub fn file_names(&self, answer: &Answer) -> FileNames {
+    pub fn answer(&mut self, execute: Executor<'_, Measures>) -> Result<Answer, Error> {
+        self.batches.clear();
+        self.study.answer(&self.question, &mut |count, task| {
+            execute(count, task).inspect(|runs| self.batches.push(runs.clone()))
+        })
+    }
+
+    /// Words the [`answer`](Self::answer) again, from its results with pseudonyms. That takes no replays.
+    pub fn anonymized(&self, answer: &Answer) -> Result<Anonymized, Error> {
         let jobs = self.baseline.trace.as_ref().map(|trace| &*trace.workload);
         let names = FileNames::of_run(jobs, &self.baseline.cluster);
         let sides = self.study.sides(&self.question, answer);
-        sides.iter().fold(names, |names, [_, changed]| names.merged(&FileNames::of_run(None, changed)))
+        let mut anonymizer = Anonymizer::new(
+            sides.iter().fold(names, |names, [_, changed]| names.merged(&FileNames::of_run(None, changed))),
+        );
+        if let Question::Change(change) = &self.question {
+            let RunSpec { quotas, borrowing, .. } = change.spec();
+            anonymizer.asked_teams.extend(quotas.into_iter().flatten().map(|(team, _)| team));
+            anonymizer.asked_teams.extend(borrowing.into_iter().flatten().map(|(team, _)| team));
+        }
+        let (anonymizer, mut batches) = (Arc::new(anonymizer), self.batches.iter());
+        let study = Study { anonymizer: Arc::clone(&anonymizer), ..self.study.clone() };
+        let answer = study.answer(&self.question, &mut |count, _| match batches.next() {
+            Some(runs) if runs.len() == count => {
+                Ok(runs.iter().map(|run| anonymizer.measures(run)).collect())
+            }
+            _ => refuse!("the report doesn't match the answer's replays"),
+        })?;
+        Ok(Anonymized { answer, anonymizer })
     }
 
     /// The two sides of an answer as the policies of a comparison, unless it is from a search that found nothing. They are

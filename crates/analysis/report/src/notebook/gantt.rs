@@ -113,6 +113,8 @@ fn job_rows(canvas: &mut Canvas, plots: &Plots<'_>, top: f64, jobs: &[(JobId, &[
 
 fn node_rows(canvas: &mut Canvas, plots: &Plots<'_>, top: f64, name: &str, run: &Run, fleet: &Fleet) -> f64 {
     let (is_gpus, nodes) = (plots.is_gpus(), fleet.nodes());
+    let name_of =
+        |node: &str| plots.anonymizer.map_or(node.to_owned(), |names| names.name("node", node).to_string());
     let units = |cpus: u32, gpus: u32| if is_gpus { gpus } else { cpus };
     let sizes: Vec<f64> =
         nodes.iter().map(|node| units(node.capacity.cpus, node.capacity.gpus).max(1).into()).collect();
@@ -134,7 +136,7 @@ fn node_rows(canvas: &mut Canvas, plots: &Plots<'_>, top: f64, name: &str, run: 
                 }
             }
         }
-        let names = nodes.iter().step_by(each).map(|node| (node.name.to_string(), 1.0)).collect();
+        let names = nodes.iter().step_by(each).map(|node| (name_of(&node.name), 1.0)).collect();
         let chart = frame(canvas, plots, top + 26.0, height, names);
         for (row, shades) in shades.iter().enumerate() {
             shades.draw(canvas, &chart, &chart.span(row..row + 1), Color::Series(0));
@@ -142,7 +144,7 @@ fn node_rows(canvas: &mut Canvas, plots: &Plots<'_>, top: f64, name: &str, run: 
         return chart.plot.area.bottom() + 30.0;
     };
     plots.title(canvas, top, name, Some(format!("each job on its {resource}")));
-    let names = nodes.iter().map(|node| node.name.to_string()).zip(sizes).collect();
+    let names = nodes.iter().map(|node| name_of(&node.name)).zip(sizes).collect();
     let chart = frame(canvas, plots, top + 26.0, height, names);
     for (span, lanes) in bars {
         let rect = visible(chart.rect(lanes.start as f64..lanes.end as f64, times(span)));

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use switchyard_drawing::{
     Area, Axis, Canvas, Color, Dash, Dots, Label, Line, LineChart, Plot, Rect, Swatch, legend, point, svg,
 };
+use switchyard_engine::anonymizer::Anonymizer;
 use switchyard_engine::metric::MetricUnit;
 use switchyard_engine::what_if::Curve;
 use switchyard_model::{Fleet, JobId, Names, Resources, SharedSort, SimDuration, SimTime};
@@ -47,6 +48,8 @@ pub struct Plots<'a> {
     pub now: Option<SimTime>,
     pub fleet: Option<&'a Fleet>,
     pub names: Names,
+    /// Gives the nodes pseudonyms, in a report.
+    pub anonymizer: Option<&'a Anonymizer>,
     pub search: Option<&'a Curve>,
 }
 

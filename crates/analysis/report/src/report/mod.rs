@@ -11,6 +11,7 @@ pub use forward::Source;
 use glance::{class, key, panel};
 pub use replay::replay_page;
 use switchyard_drawing::Color;
+use switchyard_engine::anonymizer::Anonymizer;
 use switchyard_engine::comparison::{Compared, Comparison, Row, interval};
 use switchyard_engine::digest;
 use switchyard_engine::file_names::FileNames;
@@ -27,7 +28,7 @@ use crate::html::{Forest, Tag, term};
 const CSS: &str = include_str!("report.css");
 const WIDTH: u32 = 920;
 const PSEUDONYMS: &str = "<p class=\"small\">Users, accounts, partitions and nodes from the input files have pseudonyms, \
-    which are numbered in the alphabetical order of their names. Common words such as “default” stay.</p>";
+    which are numbered in the alphabetical order of their names.</p>";
 const REPRODUCE: &str = "<h2>Reproduce these results</h2>\n<p>The simulation is deterministic, so the same command always \
     gives the same results.</p>\n";
 
@@ -48,15 +49,19 @@ pub(crate) struct Report<'a> {
 
 /// Renders the report.
 pub fn page(comparison: &Comparison<'_>, source: &Source) -> String {
-    let cluster = described(&comparison.design.fleet);
-    let subtitle = format!(
-        "{} Simulated on {cluster}. Workload: {}.",
-        comparison.headline(&comparison.titles()),
-        comparison.workloads()
-    );
-    let cautions = [comparison.poor_fit(), comparison.unmodeled_settings(), comparison.cautions()].concat();
-    let names = FileNames::of_run(comparison.design.trace.as_deref(), &comparison.design.cluster);
-    Report::of(comparison, subtitle, cautions, &chart::overlaid(comparison)).html(source, &names)
+    let design = comparison.design;
+    let names = &Anonymizer::new(FileNames::of_run(design.trace.as_deref(), &design.cluster));
+    forward::anonymized(comparison, names, |comparison| {
+        let subtitle = format!(
+            "{} Simulated on {}. Workload: {}.",
+            comparison.headline(&comparison.titles()),
+            described(&design.fleet),
+            comparison.workloads()
+        );
+        let cautions =
+            [comparison.poor_fit(), comparison.unmodeled_settings(), comparison.cautions()].concat();
+        Report::of(comparison, subtitle, cautions, names).html(source, names)
+    })
 }
 
 impl<'a> Report<'a> {
@@ -64,7 +69,7 @@ impl<'a> Report<'a> {
         comparison: &'a Comparison<'_>,
         subtitle: String,
         cautions: Vec<String>,
-        charts: &[Chart<'_>],
+        names: &Anonymizer,
     ) -> Report<'a> {
         Report {
             names: comparison.names().collect(),
@@ -76,14 +81,14 @@ impl<'a> Report<'a> {
             details: [
                 comparison.recorded.map(recorded::section).unwrap_or_default(),
                 teams(comparison) + &all_figures(comparison),
-                curves(comparison, charts, "policy"),
-                setup(comparison),
+                curves(comparison, &chart::overlaid(comparison), "policy"),
+                setup(comparison, names),
             ]
             .join("\n"),
         }
     }
 
-    pub(crate) fn html(&self, source: &Source, names: &FileNames) -> String {
+    pub(crate) fn html(&self, source: &Source, names: &Anonymizer) -> String {
         let title = match self.names.len() {
             1..=4 => listed(self.names.iter().map(|&name| name.to_owned()).collect(), "and"),
             _ => format!("{} scheduling policies", self.names.len()),
@@ -110,19 +115,19 @@ pub fn is_report(html: &str) -> bool {
     html.contains(REPRODUCE)
 }
 
-fn document(title: &str, body: &[String], source: &Source, names: &FileNames) -> String {
+fn document(title: &str, body: &[String], source: &Source, names: &Anonymizer) -> String {
     let [light, dark]: [String; 2] = [false, true].map(|is_dark| {
         let colors = (0..Color::SERIES).map(Color::Series).chain([Color::Ink]);
         colors.map(|color| format!("--{}:{};", color.name(), color.hex(is_dark))).collect()
     });
     let css = CSS.replace("/*light*/", &light).replace("/*dark*/", &dark);
-    let pseudonyms = if names.pseudonyms().is_empty() { "" } else { PSEUDONYMS };
+    let pseudonyms = if names.has_names() { PSEUDONYMS } else { "" };
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <title>{}</title>\n<style>\n{css}</style>\n</head>\n<body>\n<main>\n{}\n{REPRODUCE}{}\n{pseudonyms}\n</main>\n</body>\n</html>\n",
-        forward::forwardable(&escaped(title), source, names),
-        forward::forwardable(&body.join("\n"), source, names),
+        forward::without_directories(&escaped(title), source),
+        forward::without_directories(&body.join("\n"), source),
         Tag("pre").with(&source.command)
     )
 }
@@ -252,7 +257,7 @@ fn definitions(report: &Report<'_>) -> String {
 }
 
 /// The section with the settings needed to reproduce the results.
-fn setup(comparison: &Comparison<'_>) -> String {
+fn setup(comparison: &Comparison<'_>, names: &Anonymizer) -> String {
     let design = comparison.design;
     let replicates: Vec<String> = design.replicates.iter().map(ToString::to_string).collect();
     let jobs = design.trace.as_ref().map_or_else(
@@ -280,6 +285,13 @@ fn setup(comparison: &Comparison<'_>) -> String {
         .iter()
         .map(|policy| {
             let json = serde_json::to_string(&policy).unwrap_or_default();
+            // The other parameters are numbers and keywords, but a script or a Kubernetes profile is the user's own text.
+            let is_free_text = policy.order.custom().is_some_and(|_| policy.textbook().is_none());
+            let json = match policy.discipline.binds_pods() {
+                _ if is_free_text => names.free_text(&json),
+                true => names.text(&json),
+                false => json,
+            };
             format!(
                 "<dt>{}</dt><dd>{} / {} / {}<details><summary>All parameters</summary><pre>{}</pre></details></dd>",
                 escaped(&policy.name),

@@ -1,22 +1,29 @@
 //! A what-if's answer as a report: the finding and its cost first, and the statistics behind them last.
 
 use switchyard_engine::comparison::Comparison;
-use switchyard_engine::file_names::FileNames;
 use switchyard_engine::recorded::Fit;
-use switchyard_engine::what_if::{Answer, Bar, Curve, Metric};
+use switchyard_engine::what_if::{Anonymized, Answer, Bar, Curve, Metric};
 use switchyard_format::described;
 use switchyard_format::html::{Table, cells, escaped};
 
-use super::{Source, all_figures, curves, document, recorded, setup};
+use super::{Source, all_figures, curves, document, forward, recorded, setup};
 use crate::chart;
 use crate::html::{Tag, term};
 
 /// The report on an answer. In `comparison`, its two sides take the place of policies; a search that found nothing has none.
-pub fn what_if_page(
-    answer: &Answer,
+pub fn what_if_page(anonymized: &Anonymized, comparison: Option<&Comparison<'_>>, source: &Source) -> String {
+    match comparison {
+        Some(comparison) => forward::anonymized(comparison, &anonymized.anonymizer, |comparison| {
+            page(anonymized, Some(comparison), source)
+        }),
+        None => page(anonymized, None, source),
+    }
+}
+
+fn page(
+    Anonymized { answer, anonymizer: names }: &Anonymized,
     comparison: Option<&Comparison<'_>>,
     source: &Source,
-    names: &FileNames,
 ) -> String {
     let is_poor = answer.check.as_ref().is_some_and(|check| check.rating() == Some(Fit::Poor));
     let title = answer.finding().to_owned() + if is_poor { " The replay fits the trace poorly." } else { "" };
@@ -50,7 +57,11 @@ pub fn what_if_page(
         // The other charts show shares of one cluster, but the two sides can differ in size.
         let mut charts = chart::overlaid(comparison);
         charts.retain(|chart| chart.whole.is_none());
-        body.extend([curves(comparison, &charts, "setting"), all_figures(comparison), setup(comparison)]);
+        body.extend([
+            curves(comparison, &charts, "setting"),
+            all_figures(comparison),
+            setup(comparison, names),
+        ]);
     }
     let terms: String = shown(answer).map(|bar| term(&bar.metric.title(), &bar.definition)).collect();
     if !terms.is_empty() {

@@ -47,12 +47,11 @@ struct Json<'a, C> {
 }
 
 pub(super) fn run(args: &CompareArgs, request: RunRequest, html: Option<&Output>) -> Result<Exit, Failure> {
-    let what_if = WhatIf::open(request, &args.what_if.what_if, &Ok, &mut crate::session::new())?;
-    let WhatIf { study, question, unused, .. } = &what_if;
+    let mut what_if = WhatIf::open(request, &args.what_if.what_if, &Ok, &mut crate::session::new())?;
     let text = args.what_if.what_if.join(" and ");
     let threads = pool::threads(args.replicates.jobs);
-    let mut runs = Runs::new(study.expected_replays(question));
-    let answer = study.answer(question, &mut |count, task| pool::map(threads, count, task, || runs.tick()));
+    let mut runs = Runs::new(what_if.study.expected_replays(&what_if.question));
+    let answer = what_if.answer(&mut |count, task| pool::map(threads, count, task, || runs.tick()));
     runs.clear();
     let mut answer = answer.map_err(|problem| Failure::Question(format!("--what-if {text}: {problem}")))?;
 
@@ -67,14 +66,14 @@ pub(super) fn run(args: &CompareArgs, request: RunRequest, html: Option<&Output>
     }
     let comparison = compared.as_ref().map(|(design, trials)| Comparison::new(design, trials));
     if let Some(file) = html {
-        let (source, names) = (crate::report_source(file), what_if.file_names(&answer));
-        file.replace(report::what_if_page(&answer, comparison.as_ref(), &source, &names))?;
+        let anonymized = what_if.anonymized(&answer)?;
+        file.replace(report::what_if_page(&anonymized, comparison.as_ref(), &crate::report_source(file)))?;
     }
     let comparison = comparison.as_ref().filter(|_| args.metrics);
     show::result(&if args.json {
         let comparison = comparison.map(|comparison| compare_json::object(comparison, &[]));
         let recorded = answer.check.take().map(|check| check.json());
-        show::json(&Json { answer: &answer, recorded, unused_settings: unused, comparison })
+        show::json(&Json { answer: &answer, recorded, unused_settings: &what_if.unused, comparison })
     } else if args.length.is_brief() && !args.metrics {
         show::length::summary(brief::what_if(&answer))
     } else {

@@ -1,0 +1,111 @@
+//! Replaces the names in results, so that no sentence or table that is made from them can reveal one.
+
+use std::sync::Arc;
+
+use crate::comparison::Design;
+use crate::file_names::FileNames;
+use crate::recorded::{Check, Scope};
+use crate::teams::TeamResult;
+use crate::trial::{QueueNotes, Trial};
+use crate::what_if::Measures;
+
+const WITHHELD: &str = "(text left out, because it may have a name from the input files)";
+
+#[derive(Clone, Debug, Default)]
+pub struct Anonymizer {
+    names: FileNames,
+    /// The teams that a question is about. Its own text shows their names anyway.
+    pub(crate) asked_teams: Vec<String>,
+}
+
+impl Anonymizer {
+    pub const fn new(names: FileNames) -> Self {
+        Anonymizer { names, asked_teams: Vec::new() }
+    }
+
+    pub fn has_names(&self) -> bool {
+        self.names.has_names()
+    }
+
+    /// A name that isn't from the files stays as it is.
+    pub fn name(&self, kind: &str, name: &str) -> Arc<str> {
+        self.names.pseudonym(kind, name).map_or_else(|| name.into(), Arc::from)
+    }
+
+    /// Text that is already worded is left out if it has a name, since nothing tells a name from the same ordinary word.
+    pub fn text(&self, text: &str) -> String {
+        if self.names.found_in(text).is_empty() { text } else { WITHHELD }.to_owned()
+    }
+
+    /// For text that may spell names in other ways, such as a script or a list of hosts.
+    pub fn free_text(&self, text: &str) -> String {
+        if self.has_names() { WITHHELD } else { text }.to_owned()
+    }
+
+    pub fn check(&self, check: &Check) -> Check {
+        let mut check = check.clone();
+        let rename = |scope: Scope, name: &mut Arc<str>| {
+            let kind = match scope {
+                Scope::User => "user",
+                Scope::Account => "account",
+                Scope::Qos => "qos",
+                Scope::Partition => "partition",
+            };
+            *name = self.name(kind, name);
+        };
+        for ceiling in &mut check.ceilings {
+            ceiling.name.iter_mut().for_each(|name| rename(ceiling.per, name));
+            ceiling.within.iter_mut().for_each(|(scope, name)| rename(*scope, name));
+        }
+        check.unknown_partition =
+            check.unknown_partition.map(|name| self.name("partition", &name).to_string());
+        check
+    }
+
+    pub fn design(&self, design: &Design) -> Design {
+        Design { not_modeled: self.texts(&design.not_modeled), ..design.clone() }
+    }
+
+    pub fn trial(&self, trial: &Trial) -> Trial {
+        Trial {
+            never: trial.never.as_deref().map(|reason| self.free_text(reason)),
+            teams: self.teams(&trial.teams),
+            queue_notes: self.queue_notes(&trial.queue_notes),
+            script_notes: self.script_notes(&trial.script_notes),
+            ..trial.clone()
+        }
+    }
+
+    pub(crate) fn measures(&self, run: &Measures) -> Measures {
+        Measures {
+            why_never: run.why_never.as_deref().map(|reason| self.free_text(reason)),
+            stopped: run.stopped.as_deref().map(|reason| self.text(reason)),
+            teams: self.teams(&run.teams),
+            queue_notes: self.queue_notes(&run.queue_notes),
+            script_notes: self.script_notes(&run.script_notes),
+            ..run.clone()
+        }
+    }
+
+    pub fn texts(&self, texts: &[String]) -> Vec<String> {
+        let mut texts: Vec<String> = texts.iter().map(|text| self.text(text)).collect();
+        texts.dedup();
+        texts
+    }
+
+    fn teams(&self, teams: &[TeamResult]) -> Vec<TeamResult> {
+        let rename = |team: &TeamResult| match self.asked_teams.iter().any(|asked| **asked == *team.team) {
+            true => team.clone(),
+            false => TeamResult { team: self.name("account", &team.team), ..team.clone() },
+        };
+        teams.iter().map(rename).collect()
+    }
+
+    fn queue_notes(&self, notes: &QueueNotes) -> QueueNotes {
+        QueueNotes { unmodeled: self.texts(&notes.unmodeled), ..notes.clone() }
+    }
+
+    fn script_notes(&self, notes: &[String]) -> Vec<String> {
+        if self.has_names() { Vec::new() } else { notes.to_vec() }
+    }
+}
