@@ -1,8 +1,9 @@
 //! Handles interruption by Ctrl-C or by a batch scheduler's termination signal.
 
+use std::fs::File;
 use std::path::PathBuf;
-use std::process;
 use std::sync::{Mutex, MutexGuard, Once, PoisonError};
+use std::{io, process};
 
 use crate::exit::Exit;
 use crate::show;
@@ -17,9 +18,26 @@ pub(crate) fn announce(text: String) {
     on_interrupt().say = text;
 }
 
-/// Sets the partial file to delete on an interrupt.
-pub(crate) fn removes(file: Option<PathBuf>) {
-    on_interrupt().remove = file;
+/// Creates the file that an interrupt deletes. The handler waits meanwhile, so it can't miss the file.
+pub(crate) fn create_partial_file(
+    create: impl FnOnce() -> io::Result<(PathBuf, File)>,
+) -> io::Result<(PathBuf, File)> {
+    let mut state = on_interrupt();
+    create().inspect(|(path, _)| state.remove = Some(path.clone()))
+}
+
+pub(crate) fn forget_partial_file() {
+    on_interrupt().remove = None;
+}
+
+/// Makes a write past `ulimit -f` fail like any other, instead of ending the program.
+#[cfg_attr(unix, allow(unsafe_code, reason = "the standard library can't ignore a signal"))]
+pub(crate) fn survive_file_size_limit() {
+    #[cfg(unix)]
+    // SAFETY: ignoring a signal installs no code.
+    unsafe {
+        libc::signal(libc::SIGXFSZ, libc::SIG_IGN);
+    }
 }
 
 fn on_interrupt() -> MutexGuard<'static, OnInterrupt> {

@@ -34,6 +34,7 @@ use switchyard_inputs::input_file::with_base_names;
 use switchyard_report::report::Source;
 
 fn main() -> ExitCode {
+    interrupt::survive_file_size_limit();
     let result = usage::parse().and_then(|args| match args.command {
         Command::Replay(args) => commands::replay::run(&args),
         Command::Explain(args) => commands::explain::run(&args),

@@ -11,6 +11,7 @@ use switchyard_settings::duration;
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
 use crate::incident::console::Console;
+use crate::incident::journal::Journal;
 use crate::incident::{self, Task, answers, evidence, program, walk};
 use crate::output::{Kind, Output};
 use crate::show::{self, incident_page, incident_scores};
@@ -121,6 +122,8 @@ pub(crate) struct RunArgs {
     pub(crate) timeout: u64,
 
     /// Write the answers to this file, one per line
+    ///
+    /// If the run is interrupted, the same command resumes it.
     #[arg(short, long, value_name = "FILE.jsonl")]
     pub(crate) output: Option<PathBuf>,
 
@@ -231,11 +234,27 @@ fn benchmark(args: &RunArgs) -> Result<String, Failure> {
     let catalog = incident::catalog(&args.set.folder)?;
     let incidents = incident::chosen(&catalog, &args.set)?;
     let tasks = incident::tasks(&incidents, args.set.seeds);
-    let given = tasks.iter().map(|task| answer(args, &incidents, *task)).collect::<Result<Vec<_>, _>>()?;
+    let resumable = output.as_ref().filter(|output| !output.is_stream());
+    let mut journal = resumable.map(|output| Journal::open(output, run_id(args, &tasks))).transpose()?;
+    let answer = |task: &Task<'_>| match &mut journal {
+        Some(journal) => journal.answer(*task, &|| answer(args, &incidents, *task)),
+        None => answer(args, &incidents, *task),
+    };
+    let given = tasks.iter().map(answer).collect::<Result<Vec<_>, _>>()?;
+    drop(journal);
     if let Some(file) = &output {
         file.replace(answers::write(&tasks, &given))?;
     }
     Ok(incident_scores::page(&incidents, Some((&tasks, &given)), args.json))
+}
+
+/// A hash of everything on the command line that can change an answer.
+fn run_id(args: &RunArgs, tasks: &[Task<'_>]) -> String {
+    let RunArgs { answerer, config, abstain_below, timeout, program, .. } = args;
+    let tasks: Vec<_> = tasks.iter().map(|(incident, seed)| (incident.task(), seed)).collect();
+    let mut digest = RunDigest(0);
+    digest.absorb(format!("{:?}", (answerer, config, abstain_below, timeout, program, tasks)).as_bytes());
+    digest.to_string()
 }
 
 fn answer(args: &RunArgs, incidents: &[&Incident], task: Task<'_>) -> Result<Option<Answer>, Failure> {

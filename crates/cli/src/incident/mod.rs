@@ -6,6 +6,7 @@ pub(crate) mod evidence;
 pub(crate) mod guard;
 #[cfg(test)]
 mod guard_tests;
+pub(crate) mod journal;
 pub(crate) mod program;
 pub(crate) mod tools;
 pub(crate) mod walk;

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use switchyard_inputs::options::SelectionArgs;
 use switchyard_workload::WriteFormat;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::settings::{ForRewrite, SettingArgs};
 use crate::output::{Kind, Output};
 
@@ -39,15 +39,23 @@ pub(crate) struct OutputArgs {
 impl OutputArgs {
     /// The file to write, or `None` for standard output.
     pub(crate) fn file(&self) -> Result<Option<Output>, Failure> {
+        if let (Some(path), Some(implied)) = (&self.output, self.implied_format())
+            && self.to.is_some_and(|to| to != implied)
+        {
+            return refuse!(
+                "can't write {}: its extension names a different format than --to",
+                path.display()
+            );
+        }
         Output::or_stdout(self.output.as_deref(), Kind::Jobs)
     }
 
     /// The requested format, or else the one implied by the file extension.
     pub(crate) fn named_format(&self) -> Option<WriteFormat> {
-        let ending = self
-            .output
-            .as_deref()
-            .and_then(|path| path.extension()?.to_str()?.to_ascii_lowercase().parse().ok());
-        self.to.or(ending)
+        self.to.or(self.implied_format())
+    }
+
+    fn implied_format(&self) -> Option<WriteFormat> {
+        self.output.as_deref()?.extension()?.to_str()?.to_ascii_lowercase().parse().ok()
     }
 }

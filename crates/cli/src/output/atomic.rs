@@ -12,10 +12,9 @@ pub(super) fn replace<T>(path: &Path, fill: impl FnOnce(&File) -> io::Result<T>)
     let place = path.canonicalize().unwrap_or_else(|_| path.to_owned());
     // Open the existing file first, to fail if it is read-only.
     let old = place.exists().then(|| File::options().write(true).open(&place)?.metadata()).transpose()?;
-    let (aside, file) = temporary_beside(&place).map_err(|error| {
+    let (aside, file) = interrupt::create_partial_file(|| temporary_beside(&place)).map_err(|error| {
         io::Error::new(error.kind(), format!("can't create a file in its directory: {error}"))
     })?;
-    interrupt::removes(Some(aside.clone()));
     if let Some(old) = old {
         // Not every file system has permissions.
         let _ = file.set_permissions(old.permissions());
@@ -28,7 +27,7 @@ pub(super) fn replace<T>(path: &Path, fill: impl FnOnce(&File) -> io::Result<T>)
     if written.is_err() {
         let _ = fs::remove_file(&aside);
     }
-    interrupt::removes(None);
+    interrupt::forget_partial_file();
     written
 }
 

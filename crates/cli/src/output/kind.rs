@@ -43,6 +43,21 @@ impl Kind {
         }
     }
 
+    /// The extensions of its formats.
+    pub(super) const fn extensions(self) -> &'static [&'static str] {
+        match self {
+            Kind::Answers => &["jsonl", "ndjson"],
+            Kind::FailingScenario => &["json"],
+            Kind::Gradebook | Kind::Placements | Kind::Schedule | Kind::Sweep | Kind::ResumedSweep => {
+                &["csv"]
+            }
+            Kind::Jobs => &["json", "csv", "swf"],
+            Kind::ManPage => &["1"],
+            Kind::Picture => &["svg", "png"],
+            Kind::Report => &["html", "htm"],
+        }
+    }
+
     /// How much of a file [`Kind::matches`] needs. A report is recognized by its last section.
     pub(super) const fn head_bytes(self) -> u64 {
         if matches!(self, Kind::Report) { 64 << 20 } else { 1 << 20 }

@@ -17,6 +17,9 @@ use crate::{picture, session};
 /// Paths of open file descriptors. These are written in place, since a rename would bypass the shell's open file.
 const DESCRIPTORS: [&str; 4] = ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc"];
 
+/// These say nothing about a file's format. Neither does a number or a date.
+const NEUTRAL_EXTENSIONS: [&str; 8] = ["bak", "dat", "log", "new", "out", "part", "tmp", "txt"];
+
 /// A file that may be written. Create it before any long work, so that a mistake is reported at once.
 #[derive(Debug)]
 pub(crate) struct Output {
@@ -127,16 +130,24 @@ impl Output {
         )
     }
 
-    /// Rejects misleading file extensions. Images are SVG or PNG, and output is never compressed.
+    /// Refuses a name that promises another format than the one that is written.
     fn check_extension(&self) -> Result<(), Failure> {
         let extension = self.path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
-        let what = match (self.kind, &*extension) {
-            (_, "gz" | "bz2" | "xz" | "zst" | "zip" | "7z") => "uncompressed files",
-            (Kind::Picture, "svg" | "png") => return picture::check_format(&self.path),
-            (Kind::Picture, _) => ".svg or .png files",
-            _ => return Ok(()),
-        };
-        refuse!("can't write {}: {} only writes {what}", self.path.display(), self.option)
+        let is_neutral =
+            NEUTRAL_EXTENSIONS.contains(&&*extension) || !extension.contains(char::is_alphabetic);
+        let own = self.kind.extensions();
+        match (self.kind, own.contains(&&*extension)) {
+            (Kind::Picture, true) => picture::check_format(&self.path),
+            (_, true) => Ok(()),
+            // The extension of a picture chooses its format.
+            (kind, false) if is_neutral && kind != Kind::Picture => Ok(()),
+            _ => refuse!(
+                "can't write {}: {} only writes .{} files",
+                self.path.display(),
+                self.option,
+                own.join(" or .")
+            ),
+        }
     }
 
     /// Where the file is or will be, with its links resolved.
@@ -144,6 +155,11 @@ impl Output {
         let folder = || folder_of(&self.path).unwrap_or(Path::new(".")).canonicalize().ok();
         self.path.canonicalize().ok().or_else(|| Some(folder()?.join(self.path.file_name()?)))
     }
+}
+
+/// Splits a file that was being appended to into its complete lines, and the rest. That may end inside a character.
+pub(crate) fn split_torn_line(bytes: &[u8]) -> (&[u8], &[u8]) {
+    bytes.split_at(bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1))
 }
 
 fn folder_of(path: &Path) -> Option<&Path> {

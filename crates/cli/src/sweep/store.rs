@@ -10,7 +10,7 @@ use super::error::TableError;
 use super::fill::Table;
 use super::table::{self, Key};
 use crate::failure::Failure;
-use crate::output::Output;
+use crate::output::{self, Output};
 use crate::show;
 
 /// The output file and its completed rows.
@@ -34,11 +34,12 @@ impl<'a> Store<'a> {
         file.read_to_end(&mut bytes).map_err(failed)?;
         let foreign =
             |problem: &str| TableError::Foreign { path: path.to_owned(), problem: problem.to_owned() };
-        let text = String::from_utf8(bytes).map_err(|_| foreign("it is not a text file"))?;
-        let (lines, torn) = table::complete(&text);
+        let (whole, torn) = output::split_torn_line(&bytes);
+        let text = str::from_utf8(whole).map_err(|_| foreign("it is not a text file"))?;
+        let lines: Vec<&str> = text.lines().collect();
         let header = &expected.full_header();
         let rows = match lines.split_first() {
-            None if header.starts_with(torn) => {
+            None if header.as_bytes().starts_with(torn) => {
                 file.set_len(0).map_err(failed)?;
                 file.rewind().map_err(failed)?;
                 file.write_all(format!("{header}\n").as_bytes()).map_err(failed)?;
@@ -49,8 +50,7 @@ impl<'a> Store<'a> {
             Some((_, rows)) => known(path, rows, expected)?,
         };
         if !lines.is_empty() && !torn.is_empty() {
-            let whole = (text.len() - torn.len()) as u64;
-            file.set_len(whole).map_err(failed)?;
+            file.set_len(whole.len() as u64).map_err(failed)?;
             let line = lines.len() + 1;
             show::say(&format!(
                 "{}, line {line}: the row is incomplete, so its run will be repeated.",
@@ -165,11 +165,12 @@ mod tests {
     }
 
     /// A new row must not be joined to an incomplete one, in case the sweep is interrupted again.
+    /// This one ends in the first half of a letter.
     #[test]
     fn a_torn_row_is_cut_off_before_anything_is_added() {
         let output = scratch("torn.csv");
         let path = output.path();
-        std::fs::write(path, "experiment,run,runs,x\ne,2,3,c\ne,0,3").unwrap();
+        std::fs::write(path, b"experiment,run,runs,x\ne,2,3,c\ne,0,3,\xc3").unwrap();
         let mut store = Store::open(&output, &expected()).unwrap();
         assert_eq!([0, 1, 2].map(|run| store.has(run)), [false, false, true]);
         store.add(1, "e,1,3,b".to_owned()).unwrap();

@@ -81,8 +81,8 @@ fn every_output_replaces_only_its_own_kind_of_file() {
 fn an_input_is_not_replaced_even_by_its_own_kind() {
     let script = r#"cp out.csv old.csv; touch empty.conf
         echo 'NodeName=n1' > slurm.conf; echo 'Include empty.conf' >> slurm.conf
-        switchyard convert out.csv --to swf -o out.csv; echo $?
-        switchyard convert - --to swf -o out.csv < out.csv; echo $?
+        switchyard convert out.csv -o out.csv; echo $?
+        switchyard convert - -o out.csv < out.csv; echo $?
         switchyard replay jobs.csv --slurm-conf slurm.conf --starts empty.conf; echo $? $(cat empty.conf)
         cmp out.csv old.csv"#;
     assert_eq!(shell("own-kind", script), "2\n2\n2\n");
@@ -115,7 +115,7 @@ fn no_input_is_overwritten_under_any_name() {
 
 #[test]
 fn a_failed_write_or_an_empty_run_leaves_the_old_file_and_nothing_else() {
-    let script = "(trap '' XFSZ; ulimit -f 1; switchyard generate yard:200:1 -o out.csv); echo $?
+    let script = "(ulimit -f 1; switchyard generate yard:200:1 -o out.csv); echo $?
         switchyard replay --generate yard:1:1 --procs 1 --policy easy --starts new.csv > /dev/null; echo $?
         switchyard convert jobs.csv --to csv | cmp - out.csv; ls -A";
     assert_eq!(shell("failed", script), "4\n5\njobs.csv\nout.csv\n");
@@ -132,10 +132,37 @@ fn a_new_file_keeps_the_permissions_and_the_neighbors_of_the_old() {
 fn extensions_ignore_case_and_an_unknown_one_is_reported() {
     let said = shell(
         "endings",
-        "switchyard convert jobs.csv -o a.CSV; cat a.CSV; switchyard convert jobs.csv -o a.xlsx 2>&1",
+        "switchyard convert jobs.csv -o a.CSV; cat a.CSV; switchyard convert jobs.csv -o a.txt 2>&1",
     );
     assert!(said.starts_with("job_id,"), "{said}");
-    insta::assert_snapshot!(lines_with(&said, ".xlsx"), @"Writing a.xlsx as JSON, because .xlsx is not a supported format. For a spreadsheet, use a .csv file name or --to csv.");
+    insta::assert_snapshot!(lines_with(&said, ".txt"), @"Writing a.txt as JSON, because .txt is not a supported format. For a spreadsheet, use a .csv file name or --to csv.");
+}
+
+#[test]
+fn no_name_promises_another_format() {
+    let script = "for call in 'convert jobs.csv -o a.parquet' 'convert jobs.csv --to swf -o a.json' \\
+            'compare jobs.csv --procs 1 --html a.pdf' 'replay jobs.csv --procs 1 --starts a.tsv' \\
+            'incident run --answerer uniform -o a.csv'; do
+          switchyard $call; echo $?
+        done
+        $sweep jobs.csv -o a.xlsx; echo $?; $sweep jobs.csv -o a.csv.2027-01 > /dev/null; ls a.*";
+    assert_eq!(shell("formats", script), "2\n2\n2\n2\n2\n2\na.csv.2027-01\n");
+}
+
+#[test]
+fn an_interrupted_agent_keeps_its_answers_and_resumes() {
+    let script = r#"cat > agent.sh <<'END'
+read -r task; echo >> calls
+if [ "$(wc -l < calls)" = 2 ]; then kill -TERM $PPID; exec sleep 5; fi
+echo '{"answer": {"component": "unknown", "confidence": 0.5}}'
+END
+        run='switchyard incident run --only S04 --seeds 3 -o a.jsonl'
+        $run -- sh agent.sh > /dev/null; echo $? $(wc -l < a.jsonl)
+        switchyard incident score a.jsonl --only S04 --seeds 3 > /dev/null; echo $?
+        $run --config A -- sh agent.sh; echo $?
+        $run -- sh agent.sh > /dev/null; echo $? $(wc -l < a.jsonl) $(wc -l < calls) $(grep -c unfinished a.jsonl)
+        $run -- sh agent.sh > /dev/null; echo $(wc -l < calls)"#;
+    assert_eq!(shell("resume", script), "130 1\n0\n2\n0 3 4 0\n7\n");
 }
 
 #[test]
