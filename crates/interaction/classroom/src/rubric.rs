@@ -15,8 +15,6 @@ use crate::submission::HandIn;
 /// Each built-in lab, with the fingerprint of every version of it that a student may have played.
 const BUILT_IN: &str = include_str!("built_in_labs.txt");
 
-const UNCHECKED: &str = "This submission has a lab that isn't built in, and may have been edited. Add the assignment to check it.";
-
 /// What an assignment asks for, or what a submission claims that it asks for.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Rubric {
@@ -79,6 +77,10 @@ impl Rubric {
         Ok(Rubric::new(hand_in, labs.collect::<Result<_, _>>()?))
     }
 
+    fn is_built_in(&self) -> bool {
+        self.labs.iter().all(|lab| built_in_labs().any(|(name, _)| name == lab))
+    }
+
     /// How many of the labs are the same, or `None` if they can't be compared one by one.
     fn shared_labs(&self, other: &Rubric) -> Option<usize> {
         let same = self.labs.iter().zip(&other.labs).filter(|(own, other)| own == other);
@@ -86,8 +88,8 @@ impl Rubric {
     }
 }
 
-/// The files, without the points that weren't earned on the `assigned` labs. If no assignment is given, the files with
-/// the same title must agree.
+/// The files, without the points that weren't earned on the `assigned` labs. If no assignment is given, only built-in
+/// labs can be trusted, and the files with the same title must agree on them.
 pub(crate) fn enforce(files: &[Checked], assigned: &[Rubric]) -> Vec<Checked> {
     let mut claims = BTreeMap::<String, BTreeSet<_>>::new();
     for claim in files.iter().filter_map(|file| file.rubric.as_ref()) {
@@ -107,19 +109,17 @@ pub(crate) fn enforce(files: &[Checked], assigned: &[Rubric]) -> Vec<Checked> {
                 Status::NeedsAssignment,
                 format!("The submissions for “{title}” aren't scored, because no assignment has that title."),
             ),
+            None if !claim.is_built_in() => file.rejected(
+                Status::NeedsAssignment,
+                format!(
+                    "The submissions for “{title}” aren't scored yet, because a lab in them isn't built in."
+                ),
+            ),
             None if claims[&key].len() > 1 => file.rejected(
                 Status::NeedsAssignment,
                 format!("The submissions for “{title}” aren't scored yet, because their labs differ."),
             ),
-            None => {
-                let mut file = file.clone();
-                let is_alone = files.iter().filter(|other| other.rubric.is_some()).count() == 1;
-                let is_built_in = |lab: &String| built_in_labs().any(|(name, _)| name == lab);
-                if is_alone && !claim.labs.iter().all(is_built_in) {
-                    file.warnings.push(UNCHECKED.to_owned());
-                }
-                file
-            }
+            None => file.clone(),
         }
     };
     files.iter().map(enforced).collect()

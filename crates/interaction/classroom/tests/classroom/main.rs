@@ -9,7 +9,7 @@ mod streaks;
 
 use std::sync::Arc;
 
-use switchyard_classroom::{Assigned, Assignment, Checker, Gradebook, HandIn, Replays, Status, Work};
+use switchyard_classroom::{Assigned, Assignment, Checker, Gradebook, HandIn, Replays, Rubric, Status, Work};
 use switchyard_controls::intent::LabIntent;
 use switchyard_inputs::input_file::checksum;
 use switchyard_lessons::lab::{Lab, RunCache, Transcript};
@@ -59,7 +59,9 @@ fn checked(files: &[&[u8]]) -> Gradebook {
 }
 
 fn checked_by(checker: &mut Checker, files: &[&[u8]]) -> Gradebook {
-    let mut book = Gradebook::default();
+    // As if the teacher had given their own copy of the first valid file.
+    let own = files.iter().find_map(|bytes| Rubric::of_submission(&HandIn::read(bytes).ok()?.0).ok());
+    let mut book = Gradebook::new(own.into_iter().collect());
     for (index, bytes) in files.iter().enumerate() {
         book.add(checker.check(&format!("{index}.html"), Ok(bytes)));
     }

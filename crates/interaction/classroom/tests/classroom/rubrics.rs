@@ -45,6 +45,17 @@ fn a_majority_for_an_edited_lab_decides_nothing() {
 }
 
 #[test]
+fn a_lab_that_is_not_built_in_needs_its_assignment_however_many_files_agree() {
+    let [ada, bob] = ["Ada", "Bob"].map(|name| hand_in_of(LAB, name, vec![moves("a1,a0,n,a0")]));
+    for files in [&[&*ada][..], &[&ada, &bob]] {
+        let book = book(&[], files);
+        assert!(
+            book.rows().iter().all(|row| row.status == Status::NeedsAssignment) && scores(&book).is_empty()
+        );
+    }
+}
+
+#[test]
 fn only_the_wording_of_a_lab_may_differ() {
     let id = |text: &str| fingerprint(&Lab::read(text).unwrap());
     for (old, new) in [
