@@ -53,6 +53,10 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await visited.press('Learn');
   await visited.untilText(/Up next\sFair share.+Backfill \(started\).+Time limits \(started\).+MIG \(done\).+0 of 10 labs done/s);
   await visited.press('Reset progress');
+  await visited.page.getByRole('button', { name: 'Cancel' }).click();
+  assert.match(await visited.page.evaluate(() => localStorage.getItem('switchyard-labs-done') ?? ''), /mig/);
+  await visited.press('Reset progress');
+  await visited.page.getByRole('button', { name: 'Reset', exact: true }).click();
   await visited.untilText(/Start here.+0 of \d+ labs done/s);
 
   await visited.page.evaluate((names) => localStorage.setItem('switchyard-labs-done', names), LABS.map(({ name }) => name).join(' '));

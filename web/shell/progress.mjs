@@ -2,6 +2,7 @@
 // A frame stores nothing on its host's behalf, so there the lists last as long as the page.
 
 import { assignmentIn } from './classroom/address.mjs';
+import { closeDialog, confirmDialog } from './classroom/widgets.mjs';
 import { options } from './options.mjs';
 
 /** @typedef {'started' | 'done'} Stage */
@@ -27,9 +28,13 @@ export function markLab(name, stage) {
 }
 
 export function resetProgress() {
-  save('started', '');
-  save('done', '');
-  savePlaces('lab', {});
+  confirmDialog('Reset your progress?', 'Learn will forget which labs you have finished, and your place in the others.', 'Reset', closeDialog, () => {
+    save('started', '');
+    save('done', '');
+    savePlaces('lab', {});
+    closeDialog();
+    window.wasmBindings.switchyard_html('intents', '', JSON.stringify([{ lab: 'show_list' }]));
+  });
 }
 
 /** @param {Stage} stage @param {string} list */

@@ -20,7 +20,7 @@ use crate::state::redraw::RedrawState;
 
 /// Opens an incident through its link.
 fn open_incident(opener: &mut Opener, ticket: Ticket) {
-    drop(opener.open(&format!("v=1&incident={ticket}&paused=1")));
+    drop(opener.open(&format!("v=2&incident={ticket}&paused=1")));
 }
 
 /// A random four-digit number, short enough to read aloud to a class.
@@ -78,10 +78,7 @@ pub(super) fn take_input(
                     labs.open(name);
                 }
             }
-            (LabMessage::Intent(LabIntent::ResetProgress), _) => {
-                browser.run(Command::ResetProgress);
-                labs.load_progress();
-            }
+            (LabMessage::Intent(LabIntent::ResetProgress), _) => browser.run(Command::ResetProgress),
             (LabMessage::Intent(LabIntent::Read(number)), _) => {
                 if let Some((_, address)) = labs.view.as_ref().and_then(|view| view.reading.get(*number)) {
                     browser.run(Command::OpenInNewTab(address));

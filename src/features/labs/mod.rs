@@ -418,6 +418,10 @@ fn show(
         list.place(&current.name, wanted.is_some(), &mut view);
         if view.task.as_ref().is_some_and(|task| task.is_own) && scripting.state.is_met() {
             view.meet_challenge();
+            if view.is_listed && !shown.as_ref().is_some_and(|old| old.buttons == view.buttons) {
+                let name = &resume::challenge_name(&current.name, current.session.step_id());
+                browser.run(Command::MarkLab { name, stage: "done" });
+            }
         }
         // An assignment's bar leads to its own next lab, and another edition wouldn't count.
         if (view.is_last || !view.can_go_back) && browser.is_assigned(&current.session.lab().text) {
@@ -434,7 +438,7 @@ fn show(
         let is_finished = |view: &LabView| view.is_last && view.is_listed;
         if is_finished(&view)
             && !shown.as_ref().is_some_and(|old| is_finished(old) && old.title == view.title)
-            && current.session.is_complete()
+            && current.session.is_complete(&|step| resume::has_met_challenge(&browser, &current.name, step))
         {
             browser.run(Command::MarkLab { name: &current.name, stage: "done" });
         }

@@ -15,6 +15,15 @@ use crate::platform::browser::{Browser, Command, Saved};
 pub(super) const INCIDENTS: &str = "#incidents";
 const SCORES_KEY: &str = "incident-scores";
 
+/// Stands for a challenge in the list of finished labs, so that it still counts when its lab is resumed.
+pub(super) fn challenge_name(lab: &str, step: &str) -> String {
+    format!("#{lab}/{step}")
+}
+
+pub(super) fn has_met_challenge(browser: &Browser, lab: &str, step: &str) -> bool {
+    browser.labs("done").split(' ').any(|name| name == challenge_name(lab, step))
+}
+
 /// A lab's place is a link with its moves. An assignment stores its own work.
 pub(super) fn save_lab(
     (labs, simulation, browser): (Res<Labs>, Res<Simulation>, Res<Browser>),

@@ -53,20 +53,23 @@ function pinOffers(event) {
 
 /** The first click of a double-click often puts another control under the pointer, which must not get the second one. */
 function ignoreSecondClicks() {
-  /** @type {{ control: HTMLElement | null, event: PointerEvent }[]} the last two presses, latest first */
+  /** @type {{ control: HTMLElement | null, label?: string, isSecond: boolean, event: PointerEvent }[]} the last two presses, latest first */
   let presses = [];
   addEventListener('pointerdown', (event) => {
     if (!event.isTrusted) return;
     const [first] = presses;
-    presses = [{ control: closest(event, PRESSABLE), event }, first];
-    const isSecond = first?.control && event.timeStamp - first.event.timeStamp < DOUBLE_CLICK.milliseconds
+    const control = closest(event, PRESSABLE);
+    const isSecond = Boolean(first?.control) && event.timeStamp - first.event.timeStamp < DOUBLE_CLICK.milliseconds
       && Math.hypot(event.x - first.event.x, event.y - first.event.y) < DOUBLE_CLICK.pixels;
+    presses = [{ control, label: control?.textContent, isSecond, event }, first];
     if (isSecond && event.target === canvas) event.stopImmediatePropagation();
   }, true);
   for (const kind of /** @type {const} */ (['mousedown', 'click'])) {
     addEventListener(kind, (event) => {
       const [second, first] = presses;
-      if (event.detail !== 2 || !first) return;
+      // Two taps each count as a first click, and in a lab, the second could skip a step that hasn't been seen.
+      const isReplaced = event.detail === 1 && second?.isSecond && second.control?.matches('[data-takes-focus]') && second.label !== first.label;
+      if ((event.detail !== 2 && !isReplaced) || !first) return;
       const involvesControl = first.control || second.control || first.event.target === canvas;
       const repeats = second.control === first.control && second.control?.closest('[data-repeats]');
       if (!involvesControl || repeats) return;

@@ -176,7 +176,8 @@ impl Activity {
                 let gives_up =
                     next.and_then(Move::adjustment).is_none_or(|next| next == Adjustment::StartOver);
                 // On other boards, the following steps decide whether the try missed.
-                let is_missed = spec.stands_alone() && (gives_up || board.verdict().is_some());
+                let is_missed =
+                    spec.stands_alone() && (gives_up || board.verdict().is_some()) || board.is_stuck();
                 let is_won = board.meets_own_goal();
                 (is_won || is_missed).then(|| board.as_try(is_won))
             }

@@ -2,8 +2,6 @@
 //!
 //! Submissions are scored by these rules, so a change must never lower an honest submission's score.
 
-use std::sync::Arc;
-
 use super::exercise::{ExerciseSpec, ROUNDS, STREAK, WINS_TO_PASS};
 use super::file::Step;
 use super::{Lab, LabView, Move, Player, Transcript};
@@ -163,21 +161,18 @@ impl Player {
         self.tries.iter().cloned().chain(self.judged_try(None)).collect()
     }
 
-    /// Whether the student has met every goal, run a script for each challenge, and answered the closing question.
+    /// Whether the student has met every goal and challenge, and answered the closing question.
     /// Learn only knows this attempt, whereas an assignment combines all of them by the rules of its version.
-    pub(super) fn is_complete(&self) -> bool {
+    pub(super) fn is_complete(&self, has_met_challenge: &dyn Fn(&str) -> bool) -> bool {
         let (lab, tries) = (&self.lab, self.all_tries());
         let is_met = |(index, _)| {
             let rules = [RoundRule::Streak, RoundRule::FirstTries];
             rules.into_iter().any(|rule| result_of(index, [&*tries].into_iter(), rule).met_in.is_some())
         };
-        // Grading a script takes a replay, and the page's own module must not contain that code.
-        let has_script =
-            |(step, script): (&Step, &Option<Arc<str>>)| step.challenge().is_none() || script.is_some();
         let has_goals = lab.goal_steps().next().is_some();
         (if has_goals { lab.goal_steps().all(is_met) } else { !self.has_skipped })
             && lab.question_index().is_none_or(|index| self.guess.is_some_and(|(step, _)| step == index))
-            && lab.steps.iter().zip(&self.scripts).all(has_script)
+            && lab.challenge_steps().all(has_met_challenge)
     }
 
     /// The try whose result the current step shows, or that the student gives up with the `next` move.

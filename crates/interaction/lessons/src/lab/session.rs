@@ -124,9 +124,10 @@ impl Session {
         !self.player.is_last() && self.path().iter().any(is_work)
     }
 
-    /// Whether nothing was skipped on the way here.
-    pub fn is_complete(&self) -> bool {
-        self.player.is_complete()
+    /// Whether nothing was skipped on the way here. The caller says which steps' challenges were met, because grading
+    /// a script takes a worker.
+    pub fn is_complete(&self, has_met_challenge: &dyn Fn(&str) -> bool) -> bool {
+        self.player.is_complete(has_met_challenge)
     }
 
     pub fn step_id(&self) -> &str {

@@ -85,7 +85,7 @@ fn finish(mut page: Page, answers: bool) -> Page {
 
 #[test]
 fn a_lab_is_complete_only_with_its_goal_and_its_closing_question() {
-    let is_complete = |page: &Page, answers| finish(page.clone(), answers).session.is_complete();
+    let is_complete = |page: &Page, answers| finish(page.clone(), answers).session.is_complete(&|_| false);
     assert!(!is_complete(&Page::open("checkpoints.4"), true));
     let mut page = Page::open("packing.2");
     while !page.view().has_open_board() {
@@ -319,4 +319,23 @@ fn a_step_that_asks_for_the_baseline_opens_the_charts() {
         while !player.prepare().unwrap() {}
     }
     assert!(player.outbox.contains(&charts));
+}
+
+#[test]
+fn each_stuck_packing_board_is_a_try() {
+    let mut page = Page::open("packing.2");
+    while !page.view().has_open_board() {
+        page.send(&LabIntent::Next);
+    }
+    let winning = board_moves(&page.view())[1].clone();
+    for nodes in [[1, 2, 3, 4, 1, 3, 4], [1, 2, 3, 4, 3, 3, 1]] {
+        for (job, node) in nodes.into_iter().enumerate() {
+            page.send(&Adjustment::Place(job, node).intent());
+        }
+        page.press("Try again");
+    }
+    winning.iter().for_each(|one| _ = page.send(one));
+    let attempts = [Transcript::replay(page.session.lab(), page.session.path()).unwrap()];
+    let tries = page.session.lab().goal_results(&attempts, RoundRule::Streak)[0].tries();
+    assert_eq!(tries.iter().map(|(_, is_won)| *is_won).collect::<Vec<_>>(), [false, false, true]);
 }

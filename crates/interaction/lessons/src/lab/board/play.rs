@@ -256,9 +256,7 @@ impl Player {
         if let Some(reason) = &miss {
             (view.text, view.goal_met) = (reason.clone(), Some(false));
         }
-        if miss.is_some()
-            || matches!(&board.kind, Kind::Packing(packing) if packing.view(&board.choices).is_stuck)
-        {
+        if miss.is_some() || board.is_stuck() {
             for button in &mut view.buttons {
                 button.is_main = false;
             }

@@ -25,6 +25,11 @@ impl Board {
         }
     }
 
+    /// Whether the next job of a packing board fits nowhere, which the board itself reports as a miss.
+    pub(in crate::lab) fn is_stuck(&self) -> bool {
+        matches!(&self.kind, Kind::Packing(packing) if packing.view(&self.choices).is_stuck)
+    }
+
     pub(in crate::lab) const fn is_touched(&self) -> bool {
         !self.choices.is_empty()
     }

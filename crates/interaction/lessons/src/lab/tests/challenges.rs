@@ -32,8 +32,8 @@ fn the_hints_lead_to_scripts_that_pass_on_the_labs_jobs_and_on_others() {
             assert!(grade.is_met, "{step}: {}", grade.text);
         }
     }
-    let finished = |page: &Page| finish(page.clone(), true).session.is_complete();
-    assert!(finished(&page) && !finished(&Page::open("own-scheduler.2")));
+    let finished = finish(page.clone(), true).session;
+    assert!(finished.is_complete(&|_| true) && !finished.is_complete(&|step| step != "starvation"));
     let task = Task { script: DEADLINE.into(), ..page.session.task().unwrap() };
     assert!(task.grade(&lab).text.ends_with("no schedule function") && !task.grade(&lab).is_met);
 }
