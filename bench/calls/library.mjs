@@ -27,7 +27,7 @@ await time({
   async 'watch a cluster'() {
     const live = await open();
     live.advance('1min');
-    live.copy().inject({ crash_node: 'n3' });
+    live.copy().inject({ crash_node: 3 });
     live.jobs();
     while (!live.state().done) live.advance('1min');
   },

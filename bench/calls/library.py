@@ -35,7 +35,7 @@ def finish() -> object:
 def watch() -> None:
     cluster = switchyard.Cluster(scenario="scenario.json")
     cluster.advance("1min")
-    cluster.copy().inject({"crash_node": "n3"})
+    cluster.copy().inject({"crash_node": 3})
     cluster.jobs()
     while not cluster.state()["done"]:
         cluster.advance("1min")

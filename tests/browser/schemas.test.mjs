@@ -45,14 +45,14 @@ test('a mistake is found at its place', () => {
     ['reference/scenario.md', '"gpus"', '"gpu"', 'classes/0/node'],
     ['reference/scenario.md', '"nodes": 2', '"nodes": 0', 'jobs/0/nodes'],
     ['reference/scenario.md', '"30 s"', '"30 seconds"', 'interventions/0/at'],
-    ['reference/scenario.md', '"n0"', '"A"', 'do/crash_node'],
-    ['reference/scenario.md', '"n0"', '"n0", "restart_node": "n0"', 'interventions/0/do'],
-    ['reference/scenario.md', '"crash_node": "n0"', '"cut_link": "A to B"', 'do/cut_link'],
+    ['reference/scenario.md', '"n1"', '"A"', 'do/crash_node'],
+    ['reference/scenario.md', '"n1"', '"n1", "restart_node": "n1"', 'interventions/0/do'],
+    ['reference/scenario.md', '"crash_node": "n1"', '"cut_link": "A to B"', 'do/cut_link'],
     ['reference/scenario.md', '"finished": 1', '"breaks": "everything"', 'that/breaks'],
     ['teach/labs.md', '"count": 4', '"count": "4"', 'scenario/fleet/classes/0/count'],
     ['teach/labs.md', '"speed": 5', '"speed": 0', 'run/speed'],
     ['teach/labs.md', ', "Job 1"]', ']', 'point/0'],
-    ['teach/labs.md', '{"do": {"crash_node": "n0"}}', '"open_file_picker"', 'buttons/0/do/0'],
+    ['teach/labs.md', '{"do": {"crash_node": "n1"}}', '"open_file_picker"', 'buttons/0/do/0'],
     ['teach/labs.md', 'violations == 0', 'violations = 0', 'steps/3/assert'],
   ]) {
     assert.match(errors(example(page).replace(right, wrong)), new RegExp(place), wrong);

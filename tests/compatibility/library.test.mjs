@@ -44,7 +44,7 @@ for (const { call, files, settings, result } of RECORDED.calls) {
     let actual = await api[call]({ ...Object.fromEntries(opened), ...settings });
     if (call === 'cluster') {
       actual.advance('10min');
-      actual.inject({ crash_node: 'n1' });
+      actual.inject({ crash_node: 1 });
       actual.advance(120);
       actual = actual.copy();
     }

@@ -33,7 +33,7 @@ def run(case: dict[str, Any]) -> object:
         return getattr(switchyard, case["call"])(**files, **case["settings"])
     cluster = switchyard.Cluster(**files, **case["settings"])
     cluster.advance("10min")
-    cluster.inject({"crash_node": "n1"})
+    cluster.inject({"crash_node": 1})
     cluster.advance(120)
     return cluster.copy()
 

@@ -332,7 +332,7 @@ export interface Cluster extends WithNotes {
   advance(duration: number | string): void;
   /** Runs until all jobs have ended, or nothing makes progress any more. */
   finish(): void;
-  /** Applies a scenario's intervention now, such as `{ crash_node: 'n3' }` or `'heal'`. */
+  /** Applies a scenario's intervention now, such as `{ crash_node: 'n04' }` or `'heal'`. */
   inject(action: string | object): void;
   /** A cluster that continues independently from this moment. */
   copy(): Cluster;

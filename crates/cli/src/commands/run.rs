@@ -86,9 +86,6 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let parse =
         || Scenario::from_json(&text).map_err(|error| switchyard_inputs::Error::invalid(path, &error));
     let mut scenario = switchyard_inputs::open::parse_as(&file, &text, &[FileKind::Scenario], parse)?;
-    if let Some((1, problem)) = switchyard_sim::ambiguous_node(&text) {
-        show::say(&format!("{file}: {problem}. A version 1 file has the second meaning."));
-    }
     let planned = scenario.last_moment();
     if args.without_rule {
         let until = scenario.until;

@@ -86,7 +86,7 @@ class Cluster(Plotted):
             return self._native.step()
 
     def inject(self, action: str | Mapping[str, object]) -> None:
-        """Apply a scenario's intervention now, such as `{"crash_node": "n3"}` or `"heal"`."""
+        """Apply a scenario's intervention now, such as `{"crash_node": "n04"}` or `"heal"`."""
         with self._scheduling():
             self._native.inject(to_json("action", action))
 

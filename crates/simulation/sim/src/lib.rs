@@ -98,7 +98,7 @@ pub use random_partitions::{Split, swizzle};
 pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
 pub use scenario::{
-    ListedJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource, ambiguous_node,
+    ListedJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource, node_names,
 };
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use state_machine::StateMachine;

@@ -1,7 +1,8 @@
 //! The syntax of endpoints, links, times and durations in scenario files.
 //!
 //! Each is a short string, so that scenarios are easy to write by hand: `"A"`, `"n7"`, `"A > *"`, `"2.5 s"`. An error
-//! lists the valid forms, and the JSON parser adds the line and column.
+//! lists the valid forms, and the JSON parser adds the line and column. A node is given by its index here, because
+//! [`node_names`](crate::node_names) has already replaced its name.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -18,9 +19,7 @@ use crate::endpoint::Endpoint;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum SpellingError {
     /// An invalid endpoint.
-    #[error(
-        "invalid endpoint \"{0}\"; use \"A\" for a replica, \"n7\" for a node (numbered from 0), or \"login\""
-    )]
+    #[error("invalid endpoint \"{0}\"; use \"A\" for a replica, \"n7\" for a node, or \"login\"")]
     Endpoint(String),
     /// An invalid link.
     #[error(
@@ -78,10 +77,9 @@ impl FromStr for Endpoint {
         if word == "login" {
             return Ok(Endpoint::Login);
         }
-        if let Some(number) = word.strip_prefix('n') {
-            let digits = number.bytes().all(|byte| byte.is_ascii_digit());
-            let number = number.parse().ok().filter(|_| digits);
-            return number.map(|number| Endpoint::Node(NodeId(number))).ok_or_else(wrong);
+        let index = word.strip_prefix('n').unwrap_or(word);
+        if index.bytes().all(|byte| byte.is_ascii_digit()) {
+            return index.parse().map(|index| Endpoint::Node(NodeId(index))).map_err(|_| wrong());
         }
         match word.as_bytes() {
             [letter @ b'A'..=b'Z'] => Ok(Endpoint::Replica(ReplicaId(u32::from(letter - b'A')))),
@@ -230,6 +228,10 @@ impl<T: FromStr<Err = SpellingError>> Visitor<'_> for Word<T> {
     fn visit_str<E: serde::de::Error>(self, word: &str) -> Result<T, E> {
         word.parse().map_err(E::custom)
     }
+
+    fn visit_u64<E: serde::de::Error>(self, number: u64) -> Result<T, E> {
+        self.visit_str(&number.to_string())
+    }
 }
 
 impl Serialize for Endpoint {
@@ -240,7 +242,13 @@ impl Serialize for Endpoint {
 
 impl<'de> Deserialize<'de> for Endpoint {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_str(Word::new("an endpoint: \"A\", \"n7\" or \"login\""))
+        let word = Word::new("an endpoint: \"A\", \"n7\" or \"login\"");
+        // The log's binary format isn't self-describing, so it can't use `deserialize_any`.
+        if deserializer.is_human_readable() {
+            deserializer.deserialize_any(word)
+        } else {
+            deserializer.deserialize_str(word)
+        }
     }
 }
 
@@ -409,7 +417,7 @@ mod tests {
         for endpoint in [A, N7, Endpoint::Login, Endpoint::Replica(ReplicaId(6))] {
             assert_eq!(endpoint.word().parse(), Ok(endpoint));
         }
-        for wrong in ["a", "n", "n+7", "AB", "", "7", "node 7"] {
+        for wrong in ["a", "n", "n+7", "AB", "", "-7", "node 7"] {
             assert_eq!(Endpoint::from_str(wrong), Err(SpellingError::Endpoint(wrong.to_owned())));
         }
     }

@@ -42,16 +42,17 @@ schema!(Time, "time", {
 });
 schema!(Replica, "replica", {"type": "string", "pattern": "^[A-Z]$", "examples": ["A"]});
 schema!(Node, "node", {
-    "description": "Counted from 0.",
-    "type": "string",
-    "pattern": "^n[0-9]+$",
-    "examples": ["n0"],
+    "description": "The node's name, or its index.",
+    "anyOf": [{"type": "string", "examples": ["n1"]}, {"type": "integer", "minimum": 0}],
 });
-schema!(Endpoint, "host", {"type": "string", "pattern": "^([A-Z]|n[0-9]+|login)$", "examples": ["login"]});
+schema!(Endpoint, "host", {
+    "description": "A replica's letter, a node's name or index, or `login`.",
+    "anyOf": [{"type": "string", "examples": ["login"]}, {"type": "integer", "minimum": 0}],
+});
 schema!(Link, "link", {
     "description": "`>` is one direction, `-` both, `*` every other host.",
     "type": "string",
-    "pattern": "^\\s*([A-Z]|n[0-9]+|login|\\*)\\s*[>-]\\s*([A-Z]|n[0-9]+|login|\\*)\\s*$",
+    "pattern": "^\\s*[^\\s>]+\\s*[>-]\\s*[^\\s>]+\\s*$",
     "examples": ["A > B"],
 });
 schema!(Hardware, "hardware", {

@@ -15,7 +15,7 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{CustomError, ReplayError};
 use switchyard_settings::duration;
-use switchyard_sim::{Command, World};
+use switchyard_sim::{Command, World, node_names};
 
 use crate::Error;
 use crate::options::invalid;
@@ -115,14 +115,16 @@ impl Cluster {
     }
 
     /// Applies a fault, a repair or a request now. It is written like the `do` of a scenario's intervention, as in
-    /// `json!({"crash_node": "n3"})` or `"heal"`.
+    /// `json!({"crash_node": "n04"})` or `"heal"`.
     ///
     /// # Errors
     /// When the action is unknown or impossible, such as killing a node that is down. Nothing changes in that case.
     pub fn inject(&mut self, action: impl Into<Value>) -> Result<(), Error> {
         let action = action.into().to_string();
-        let command: Command = switchyard_text::json::parse(&action)
-            .map_err(|error| Error::setting(format!("invalid action {action}: {}", error.problem)))?;
+        let invalid = |problem: String| Error::setting(format!("invalid action {action}: {problem}"));
+        let indexed = node_names::with_indexes(&action, Some(self.world.fleet())).map_err(invalid)?;
+        let command: Command =
+            switchyard_text::json::parse(&indexed).map_err(|error| invalid(error.problem))?;
         self.world.apply(command).map_err(|error| Error::setting(error.to_string()))
     }
 

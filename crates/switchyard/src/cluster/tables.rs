@@ -60,7 +60,7 @@ impl Cluster {
             self.world.fleet().nodes().iter().zip(self.world.cluster_state().nodes()).collect();
         let mut table = Table::default();
         let mut add = |name, value: &dyn Fn(&(&Node, &NodeRecord)) -> Value| table.add(name, &nodes, value);
-        add("node", &|(node, _)| format!("n{}", node.id.0).into());
+        add("node", &|(node, _)| (*node.name).into());
         add("name", &|(node, _)| (*node.name).into());
         add("rack", &|(node, _)| node.rack.0.into());
         add("gpus", &|(node, _)| node.capacity.gpus.into());

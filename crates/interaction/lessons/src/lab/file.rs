@@ -6,7 +6,7 @@ use switchyard_controls::intent::Intent;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{RackId, SimDuration, SimTime};
-use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
+use switchyard_sim::{Scenario, WorkloadSource, World, node_names, scenario_syntax};
 use switchyard_text::json;
 use switchyard_workload::{Keep, ReadOptions, read_text};
 
@@ -283,7 +283,7 @@ impl Lab {
             ));
         }
         let text = json::plain_json(text);
-        let mut lab: Lab = json::parse(&text)
+        let mut lab = node_names::parse_file(&text, |lab: &Lab| &lab.scenario)
             .map_err(|error| if is_generated { error.problem } else { error.to_string() })?;
         lab.text = text;
         check_source(&lab.source())?;

@@ -7,7 +7,7 @@ use serde::de::value::{Error, StrDeserializer};
 use serde_json::{Map, Value};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{World, scenario_syntax};
+use switchyard_sim::{Scenario, World, node_names, scenario_syntax};
 
 use super::diagram::Diagram;
 use super::expression::{Condition, Text};
@@ -165,8 +165,8 @@ impl Sweep {
         }
         for Setting { label, value } in &self.values {
             let text = template.replace(PLACEHOLDER, &value.to_string());
-            let source = serde_json::from_str(&text)
-                .map_err(|error| error.to_string())
+            let source = node_names::parse_file(&text, |scenario: &Scenario| scenario)
+                .map_err(|error| error.problem)
                 .map(|scenario| lab.source_with(scenario, !self.scenario.contains_key("workload")))
                 .and_then(|source| check_source(&source).map(|()| source));
             self.sources.push(source.map_err(|problem| format!("with {label}: {problem}"))?);

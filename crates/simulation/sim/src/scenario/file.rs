@@ -17,6 +17,7 @@ use switchyard_model::{FleetSpec, InitialState, InputTable, Price, Reliability, 
 use switchyard_queues::Queues;
 use switchyard_scheduler::Policy;
 
+use super::node_names::INDEXED_VERSION;
 use super::reliability::ReliabilityFile;
 use super::{RequiredRules, SCENARIO_VERSION, Scenario, WorkloadSource, default_policy, default_replicas};
 use crate::command::Intervention;
@@ -34,9 +35,9 @@ pub(super) struct ScenarioFile {
     /// Where an editor finds this schema. Switchyard ignores it.
     #[serde(rename = "$schema", default, skip_serializing)]
     _schema: String,
-    /// The format version, 2. Files of [version 1](reference/scenario.md#version-1) still open.
+    /// The format version, 3. Files of [earlier versions](reference/scenario.md#earlier-versions) still open.
     #[serde(deserialize_with = "known_version")]
-    #[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 2)))]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 3)))]
     version: u32,
     /// The scenario's title.
     name: Arc<str>,
@@ -139,9 +140,10 @@ pub(super) struct ScenarioFile {
     interventions: Vec<Intervention>,
 }
 
+/// [`node_names`](super::node_names) converts the latest version before a file gets here.
 fn known_version<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
     match u32::deserialize(deserializer)? {
-        version @ 1..=SCENARIO_VERSION => Ok(version),
+        version @ 1..=INDEXED_VERSION => Ok(version),
         version => Err(D::Error::custom(format!(
             "version {version} is not supported; expected version {SCENARIO_VERSION}"
         ))),
@@ -165,14 +167,14 @@ impl From<&Scenario> for ScenarioFile {
     fn from(scenario: &Scenario) -> ScenarioFile {
         let Environment { site, unix_start, initial, instant } = scenario.environment.clone();
         let nodes = scenario.node_count();
-        // No key of version 2 stands for the simpler guess, and only version 1 lets a job's own checkpoints be free by default.
+        // No key of a later version stands for the simpler guess, and only version 1 lets a job's own checkpoints be free by default.
         let is_first = needs_guess(scenario.fleet.as_ref(), &scenario.workload)
             && !scenario.guesses_like_replay
             || has_own_checkpoints(&scenario.workload)
                 && !scenario.reliability.as_ref().is_some_and(Reliability::has_restarts);
         ScenarioFile {
             _schema: String::new(),
-            version: if is_first { 1 } else { SCENARIO_VERSION },
+            version: if is_first { 1 } else { INDEXED_VERSION },
             name: scenario.name.clone(),
             about: scenario.about.clone(),
             seed: scenario.seed,

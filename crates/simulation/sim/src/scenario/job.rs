@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_fabric::Profile;
 use switchyard_model::{
-    Dependency, Job, JobConstraints, JobId, JobOptions, JobSpec, NamedResources, Outcome, PerMille,
-    Resources, Shape, SimDuration, SimTime, Truth,
+    Dependency, FleetSpec, Job, JobConstraints, JobId, JobOptions, JobSpec, NamedResources, Outcome,
+    PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
 
 use super::file::is_default;
@@ -166,6 +166,12 @@ fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Resul
 impl ListedJob {
     /// The size of a node when the scenario has no fleet.
     pub const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
+
+    /// The cluster of a scenario that lists jobs but no nodes.
+    pub(crate) fn smallest_fleet(jobs: &[ListedJob]) -> FleetSpec {
+        let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1).max(1);
+        FleetSpec::uniform("by hand", nodes, ListedJob::NODE)
+    }
 
     /// The job with this ID, on a cluster whose nodes have at least `node`.
     pub(crate) fn into_job(self, id: JobId, node: Resources) -> Result<Job, JobError> {

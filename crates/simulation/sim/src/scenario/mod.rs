@@ -2,8 +2,9 @@
 
 mod conditions;
 mod file;
+mod host_scan;
 mod job;
-mod node_names;
+pub mod node_names;
 mod reliability;
 pub(crate) mod reservation;
 mod text;
@@ -26,7 +27,6 @@ use thiserror::Error;
 
 pub use self::job::ListedJob;
 pub(crate) use self::job::without_time;
-pub use self::node_names::ambiguous_node;
 pub use self::workload::WorkloadSource;
 use crate::check::Invariant;
 use crate::command::Intervention;
@@ -37,10 +37,11 @@ use crate::policies::{Policies, PolicyProblem};
 use crate::sabotage::Sabotage;
 use crate::timing::Timing;
 
-/// The version of the scenario format that this library writes. It also reads the earlier one.
-pub const SCENARIO_VERSION: u32 = 2;
+/// The version of the scenario format that this library writes. It also reads the earlier ones.
+pub const SCENARIO_VERSION: u32 = 3;
 
-/// Everything that determines a run. Its JSON form is the scenario file.
+/// Everything that determines a run. [`from_json`](Self::from_json) and [`to_json`](Self::to_json) read and write its
+/// file. With serde alone, nodes have [indexes instead of names](node_names).
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(
     feature = "schemars",
@@ -204,17 +205,12 @@ impl Scenario {
             let problem = "the file is empty; expected a JSON object".to_owned();
             return Err(ScenarioError::Syntax { line: 1, column: 1, problem });
         }
-        let text = json::plain_json(text);
-        let scenario: Scenario =
-            json::parse(&text).map_err(|JsonError { line, column, problem, .. }| match line {
-                // Keys that contradict each other are found once the whole file is read, so they have no position.
-                0 => ScenarioError::field("hardware", &problem),
-                line => ScenarioError::Syntax { line, column, problem },
-            })?;
-        if let Some((SCENARIO_VERSION, problem)) = ambiguous_node(&text) {
-            return Err(ScenarioError::field("node", &problem));
-        }
-        Ok(scenario)
+        let parsed = node_names::parse_file(&json::plain_json(text), |scenario: &Scenario| scenario);
+        parsed.map_err(|JsonError { line, column, problem, .. }| match line {
+            // Keys that contradict each other are found once the whole file is read, so they have no position.
+            0 => ScenarioError::field("hardware", &problem),
+            line => ScenarioError::Syntax { line, column, problem },
+        })
     }
 
     /// The scenario's own nodes, or else a guess from its jobs.

@@ -1,61 +1,150 @@
-//! Finds node names that could mean two nodes. Scenarios count from 0, so their `n3` is the page's `n04`.
+//! Converts between a node's name and its index, wherever people read or write commands.
+//!
+//! People call a node by its name on the page, or else by a plain number, which is its index. A [`Command`](crate::Command)
+//! doesn't know the cluster, so its own JSON has `n` followed by the index, as do the Raft log and the older file formats. Only
+//! the functions here translate between the two.
 
-use serde_json::Value;
-use switchyard_model::NodeId;
+use serde::de::DeserializeOwned;
+use switchyard_model::{Fleet, FleetSpec, NodeId};
+use switchyard_text::json::{self, JsonError};
+use switchyard_workload::Recipe;
 
+use super::host_scan::{HostScan, Refusal, Spelling};
+use super::{ListedJob, SCENARIO_VERSION, Scenario, WorkloadSource};
 use crate::Endpoint;
 
-/// The keys whose values are free text, and never nodes.
-const TEXT_KEYS: [&str; 8] =
-    ["user", "account", "partition", "qos", "reservation", "name", "label", "reason"];
+/// The last version of scenarios in which `n3` is the node with the index 3.
+pub(super) const INDEXED_VERSION: u32 = 2;
 
-/// If a scenario names a node as the page does, as in `n03`, returns its version and a sentence with both readings.
-pub fn ambiguous_node(text: &str) -> Option<(u32, String)> {
-    // Few scenarios have such a name, and an exported one can be large.
-    text.split("n0").skip(1).find(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))?;
-    let scenario: Value = serde_json::from_str(&switchyard_text::json::plain_json(text)).ok()?;
-    let (name, NodeId(index)) =
-        ["interventions", "expect"].iter().find_map(|key| zero_padded(&scenario[key]))?;
-    let problem = format!(
-        "scenarios number nodes from 0, and the page from 1. Instead of \"{name}\", write \"n{}\" for the page's {name}, or \
-         \"n{index}\" for its n{:02}",
-        index.saturating_sub(1),
-        u64::from(index) + 1
-    );
-    Some((scenario["version"].as_u64()?.try_into().ok()?, problem))
+const NO_FLEET: &str =
+    "the nodes have no names until the trace is read; add a `fleet`, or write the node's index";
+
+/// Whether the word means another host than a node.
+fn is_reserved(word: &str) -> bool {
+    word == "*" || matches!(word.parse(), Ok(Endpoint::Replica(_) | Endpoint::Login))
 }
 
-/// The first node with a leading zero among the endpoints and links in `value`.
-fn zero_padded(value: &Value) -> Option<(&str, NodeId)> {
-    match value {
-        Value::Array(items) => items.iter().find_map(zero_padded),
-        Value::Object(fields) => fields
-            .iter()
-            .filter(|(key, _)| !TEXT_KEYS.contains(&key.as_str()))
-            .find_map(|(_, value)| zero_padded(value)),
-        Value::String(text) => text.split(['>', '-']).map(str::trim).find_map(|word| match word.parse() {
-            Ok(endpoint @ Endpoint::Node(node)) if endpoint.word() != word => Some((word, node)),
-            _ => None,
-        }),
-        _ => None,
+/// The node that a word means in a command's own JSON.
+fn indexed_node(word: &str) -> Option<NodeId> {
+    if let Ok(Endpoint::Node(node)) = word.parse() { Some(node) } else { None }
+}
+
+fn look_up(word: &str, fleet: Result<&Fleet, &str>) -> Result<Option<Spelling>, String> {
+    if is_reserved(word) {
+        return Ok(None);
+    }
+    let nodes = fleet.map(Fleet::nodes);
+    let named = nodes.unwrap_or_default().iter().find(|node| *node.name == *word);
+    if let Some(index) = named.map(|node| node.id.0).or_else(|| word.parse().ok()) {
+        return Ok(Some(Spelling::Index(index)));
+    }
+    let known = match nodes? {
+        [first, .., last] => format!("its nodes are {} to {}", first.name, last.name),
+        only => format!("its only node is {}", only.first().map_or("", |node| &node.name)),
+    };
+    Err(format!("the cluster has no node \"{word}\"; {known}"))
+}
+
+/// The node's name, or its index if there is no cluster or the name would mean something else.
+fn spell(word: &str, fleet: Option<&Fleet>) -> Option<Spelling> {
+    let node = indexed_node(word)?;
+    let name = fleet.and_then(|fleet| fleet.node(node)).map(|node| &*node.name);
+    let usable = name.filter(|name| !is_reserved(name) && !name.contains([' ', '>']));
+    Some(usable.map_or(Spelling::Index(node.0), |name| Spelling::Name(name.to_owned())))
+}
+
+/// Stands in for a name while the cluster is unknown. It is right for the usual names, which count from `n1`.
+fn guess(word: &str, unused: &mut u32) -> Option<Spelling> {
+    let usual = word.strip_prefix('n').and_then(|number| number.parse::<u32>().ok()?.checked_sub(1));
+    let is_name = !is_reserved(word) && word.parse::<u32>().is_err();
+    is_name.then(|| {
+        // The two ends of a link have to differ.
+        *unused -= 1;
+        Spelling::Index(usual.unwrap_or(*unused))
+    })
+}
+
+/// The JSON of a command with each node's name, or with its index if `fleet` is `None`.
+pub fn with_names(command: &str, fleet: Option<&Fleet>) -> String {
+    let renamed = HostScan::of_command(command).renamed(SCENARIO_VERSION, &mut |word| Ok(spell(word, fleet)));
+    renamed.unwrap_or_default()
+}
+
+/// The reverse of [`with_names`]. Without a `fleet`, the result only serves to check the command's syntax.
+///
+/// # Errors
+/// When the cluster has no node with one of the names.
+pub fn with_indexes(command: &str, fleet: Option<&Fleet>) -> Result<String, String> {
+    let mut unused = u32::MAX;
+    let rename = &mut |word: &str| match fleet {
+        Some(fleet) => look_up(word, Ok(fleet)),
+        None => Ok(guess(word, &mut unused)),
+    };
+    HostScan::of_command(command).renamed(INDEXED_VERSION, rename).map_err(|refusal| refusal.problem)
+}
+
+/// Upgrades the JSON of a scenario, or of a lab that contains it, to the version with names.
+pub fn file_with_names(file: String, scenario: &Scenario) -> String {
+    let scan = HostScan::of_file(&file);
+    if scan.version() != Some(INDEXED_VERSION) {
+        return file;
+    }
+    let fleet = std::cell::LazyCell::new(|| named_fleet(scenario).ok());
+    scan.renamed(SCENARIO_VERSION, &mut |word| Ok(spell(word, fleet.as_ref()))).unwrap_or_default()
+}
+
+/// Parses the plain JSON of a scenario of any version, or of a lab that contains one.
+///
+/// # Errors
+/// When it isn't a `T`, or names a node that the cluster doesn't have.
+pub fn parse_file<T: DeserializeOwned>(file: &str, scenario_of: fn(&T) -> &Scenario) -> Result<T, JsonError> {
+    let scan = HostScan::of_file(file);
+    let located = |Refusal { offset, problem }| {
+        let (before, is_syntax) = (&file[..offset], false);
+        let column = before.rsplit('\n').next().unwrap_or_default().len() + 1;
+        JsonError { line: before.matches('\n').count() + 1, column, problem, is_syntax }
+    };
+    if scan.version() != Some(SCENARIO_VERSION) {
+        if scan.version() == Some(INDEXED_VERSION) {
+            scan.renamed(INDEXED_VERSION, &mut refuse_padding).map_err(located)?;
+        }
+        return json::parse(file);
+    }
+    // The names depend on the cluster, which is only known once the rest has been read.
+    let mut unused = u32::MAX;
+    let draft = scan.renamed(INDEXED_VERSION, &mut |word| Ok(guess(word, &mut unused))).map_err(located)?;
+    let parsed: T = json::parse(&draft)?;
+    let fleet = std::cell::LazyCell::new(|| named_fleet(scenario_of(&parsed)));
+    let exact =
+        scan.renamed(INDEXED_VERSION, &mut |word| look_up(word, fleet.as_ref().map_err(String::as_str)));
+    let exact = exact.map_err(located)?;
+    if exact == draft { Ok(parsed) } else { json::parse(&exact) }
+}
+
+/// In an older file, a name such as `n03` was probably copied from the page, where it means another node.
+fn refuse_padding(word: &str) -> Result<Option<Spelling>, String> {
+    match indexed_node(word).filter(|node| word.starts_with("n0") && Endpoint::Node(*node).word() != word) {
+        Some(_) => Err(format!(
+            "to call a node by its name, such as \"{word}\", set `version` to {SCENARIO_VERSION}"
+        )),
+        None => Ok(None),
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use crate::Scenario;
+/// The cluster whose names a scenario uses.
+fn named_fleet(scenario: &Scenario) -> Result<Fleet, String> {
+    let spec = match (&scenario.fleet, &scenario.workload) {
+        (Some(fleet), _) => fleet.clone(),
+        (None, WorkloadSource::Jobs(jobs)) => ListedJob::smallest_fleet(jobs),
+        (None, WorkloadSource::Generate { name, seed, .. }) => generated_fleet(scenario, name, *seed)?,
+        (None, WorkloadSource::Trace { .. }) => return Err(NO_FLEET.to_owned()),
+    };
+    spec.build().map_err(|error| error.to_string())
+}
 
-    #[test]
-    fn only_version_1_accepts_a_leading_zero() {
-        let read = |version: u32, node: &str| {
-            let cut = format!(r#"{{"at": "1 s", "do": {{"cut_link": "A > {node}"}}}}"#);
-            Scenario::from_json(&format!(
-                r#"{{"version": {version}, "name": "n01", "interventions": [{cut}]}}"#
-            ))
-            .map_err(|error| error.to_string())
-        };
-        assert_eq!(read(1, "n03"), read(2, "n3"));
-        assert!(read(2, "n03").is_err_and(|error| error.contains("\"n2\"") && error.contains("\"n3\"")));
-        assert!(read(2, "n0").is_ok() && read(2, "n30").is_ok());
-    }
+/// A generator's cluster doesn't depend on its jobs, so one is enough.
+fn generated_fleet(scenario: &Scenario, generator: &str, seed: u64) -> Result<FleetSpec, String> {
+    let generator = generator.parse().map_err(|error| format!("{error}"))?;
+    let workload = Recipe::new(generator, 1, seed).generate(None).map_err(|error| error.to_string())?;
+    Ok(scenario.fleet_for(&workload))
 }

@@ -3,8 +3,8 @@
 use serde_json::{Map, Value};
 use switchyard_model::Reliability;
 
-use crate::scenario::Scenario;
 use crate::scenario::reliability::TIME_KEYS;
+use crate::scenario::{Scenario, node_names};
 use crate::timing::Timing;
 
 /// The order of the keys in a written file.
@@ -44,6 +44,12 @@ impl Scenario {
     // Inlined for the same reason as `from_json`.
     #[inline]
     pub fn to_json(&self) -> String {
+        node_names::file_with_names(self.to_indexed_json(), self)
+    }
+
+    /// The same text before [`node_names::file_with_names`], for a file that contains the scenario.
+    #[inline]
+    pub fn to_indexed_json(&self) -> String {
         let object = |value| match value {
             Ok(Value::Object(map)) => map,
             // A struct with named fields is always an object.

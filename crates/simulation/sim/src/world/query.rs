@@ -52,6 +52,11 @@ impl World {
         &self.context.fleet
     }
 
+    /// The same, for a caller that keeps it.
+    pub fn shared_fleet(&self) -> &Arc<Fleet> {
+        &self.context.fleet
+    }
+
     /// The timing parameters in effect.
     pub fn timing(&self) -> &Timing {
         &self.context.timing

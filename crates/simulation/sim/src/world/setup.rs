@@ -266,8 +266,7 @@ impl World {
                 return Err(ScenarioError::NoTrace { file: Arc::clone(file) });
             }
             (WorkloadSource::Jobs(jobs), _) => {
-                let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1).max(1);
-                let made_for = FleetSpec::uniform("by hand", nodes, ListedJob::NODE);
+                let made_for = ListedJob::smallest_fleet(jobs);
                 let smallest = chosen.as_ref().map_or(ListedJob::NODE, smallest_node);
                 let build = |(index, job): (u64, ListedJob)| {
                     job.into_job(JobId(index + 1), smallest).map_err(|error| {

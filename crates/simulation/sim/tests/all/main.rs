@@ -22,6 +22,7 @@ mod linearizable;
 mod members;
 mod named_resources;
 mod network;
+mod node_names;
 mod orders;
 mod policies;
 mod processes;
