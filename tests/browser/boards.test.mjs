@@ -67,7 +67,7 @@ test('a student delays job 2 with the mouse, fixes it with the keyboard, and sha
   await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=backfill.2&step=round-2&seed=7'));
   await visited.press('New jobs');
   await visited.press('Share this round');
-  assert.match(await visited.page.locator('body > dialog[open]').getByRole('textbox').first().inputValue(), /#v=1&lab=backfill\.2&seed=8&step=round-2$/);
+  assert.match(await visited.page.locator('body > dialog[open]').getByRole('textbox').first().inputValue(), /#v=2&lab=backfill\.2&seed=8&step=round-2$/);
   assertNoErrors(visited);
 });
 

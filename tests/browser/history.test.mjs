@@ -46,7 +46,7 @@ test('Back leads out of a node, from a lab to Learn, and on to the run as it was
   await at(/cluster$/);
   assert.equal((await visited.state()).digest, digest, 'going up undoes nothing');
   await visited.press('Learn');
-  await arrive(visited, 'Learn', /^#v=1&page=learn$/);
+  await arrive(visited, 'Learn', /^#v=2&page=learn$/);
   await visited.press('Start the lab');
   await visited.press('Be the scheduler');
   await arrive(visited, 'Backfill', /lab=backfill\.2&step=place/);
@@ -65,7 +65,7 @@ test('Scenes opens from its address, and Details offers only the views of the ch
   const visited = await visitReady(t, { hash: 'v=1&page=scenes' });
   await visited.untilText(/A small cluster\nPaused at/);
   await visited.press('Kubernetes quotas');
-  assert.equal((await arrive(visited, 'Kubernetes quotas', /^#v=1&scene=quotas&t=228min&speed=10$/)).policy, 'kueue');
+  assert.equal((await arrive(visited, 'Kubernetes quotas', /^#v=2&scene=quotas&t=228min&speed=10$/)).policy, 'kueue');
   await visited.press('Details');
   for (const control of ['Jobs', 'Filter jobs', 'Queues']) await visited.press(control);
   await visited.untilText(/quota/, 'Queues panel');
@@ -163,7 +163,7 @@ test('each action links to its lab, even on a phone', FULL, async (t) => {
     await visited.until('the start', (state) => state.now_micros === 600e6 && !state.playing);
     await visited.act(action);
     await visited.tapControl('About this model');
-    await visited.page.locator(`a[href^="#v=1&lab=${lab}."]`).waitFor();
+    await visited.page.locator(`a[href^="#v=2&lab=${lab}."]`).waitFor();
     if (lab !== 'backfill') await visited.key('Escape');
   }
   await visited.tapControl('Lab: Backfill');

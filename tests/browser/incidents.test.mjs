@@ -95,7 +95,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.untilText(/Yes, sacct is responding again/, CAPTION);
   await visited.untilText(/wrap +main .+ RUNNING/);
   await visited.press('Finish');
-  assert.equal(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), `v=1&incident=${number}`);
+  assert.equal(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), `v=2&incident=${number}`);
   await visited.page.reload();
   await visited.ready();
   await reach(visited, 'lesson');

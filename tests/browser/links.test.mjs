@@ -25,7 +25,7 @@ test('the address is clean until the visitor acts, follows without history, and 
   assert.equal(await page.evaluate(() => location.hash), '');
   const entries = await page.evaluate(() => history.length);
   await visited.act({ kill: { node: 5 } });
-  const first = await (await page.waitForFunction(() => location.hash.includes('crash_node:n5') && location.hash)).jsonValue();
+  const first = await (await page.waitForFunction(() => location.hash.includes('crash_node:n06') && location.hash)).jsonValue();
   await page.waitForFunction((first) => location.hash !== first, first);
   for (const intent of ['pause', { open_tab: 'queue' }, { select: { rack: 2 } }, 'frame']) {
     await visited.act(intent);
@@ -59,7 +59,7 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   await visited.press('Earlier');
   await visited.until('the third step', (state) => state.lab?.step === 'act' && state.lab.ready);
   const link = await linkOf(visited);
-  assert.equal(link, 'v=1&lab=backfill&seed=5&step=act&path=n,a2');
+  assert.equal(link, 'v=2&lab=backfill&seed=5&step=act&path=n,a2');
 
   const compared = 'v=1&lab=backfill&questions=0&t=60&paused=1&compare=easy,fcfs&compare_limits=exact&tab=compare';
   assert.equal((await openLink(visited, compared)).lab, null);
@@ -175,7 +175,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
     copied.push(await page.evaluate(() => navigator.clipboard.readText()));
   }
   const [site, link] = [await siteAddress(), await linkOf(visited)];
-  assert.match(link, /^v=1&trace=\w{8}&trace_conf=\w{8}&trace_instant=1&i=[\d.]+:crash_node:n1&t=[\d.]+(&event=\d+)?&paused=1$/);
+  assert.match(link, /^v=2&trace=\w{8}&trace_conf=\w{8}&trace_instant=1&i=[\d.]+:crash_node:1&t=[\d.]+(&event=\d+)?&paused=1$/);
   assert.equal(copied[0], `${site}#${link}`);
   assert.ok(copied[1].endsWith(`Digest: ${before.digest}\nLink: ${copied[0]}`) && !copied[1].includes('secret'), copied[1]);
   await page.getByRole('button', { name: 'Embed', exact: true }).click();

@@ -60,7 +60,7 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   await visited.act('pause');
   const { digest } = await visited.until('a pause', (state) => !state.playing);
   const link = await linkOf(visited);
-  assert.match(link, /^v=1&hardware=dgx-h100&nodes=64&workload=training&load=90&failure_rate=6.5&checkpoint=[1-3]h&/);
+  assert.match(link, /^v=2&hardware=dgx-h100&nodes=64&workload=training&load=90&failure_rate=6.5&checkpoint=[1-3]h&/);
   await openLink(visited, 'v=1&nodes=1&t=0');
   assert.equal((await openLink(visited, link)).digest, digest);
   assertNoErrors(visited);

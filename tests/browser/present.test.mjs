@@ -60,7 +60,7 @@ test("the lesson plans' links open what they name, and the partition heals", asy
   assert.doesNotMatch(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), /&[iz]=/);
 
   const plans = await Promise.all(['raft', 'scheduling'].map((name) => readFile(new URL(`../../docs/teach/lesson-${name}.md`, import.meta.url), 'utf8')));
-  for (const link of new Set(plans.join().match(/v=1&[^)]*/g))) {
+  for (const link of new Set(plans.join().match(/v=\d&[^)]*/g))) {
     const keys = new URLSearchParams(link);
     await visited.page.evaluate((hash) => { location.hash = hash; }, link);
     if (keys.has('step')) await visited.until(link, ({ lab }) => lab?.step === keys.get('step') && lab.ready);

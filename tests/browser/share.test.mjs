@@ -53,7 +53,7 @@ test('Share previews an embed and writes its code', async (t) => {
     assert.match(await page.getByLabel('Embed code').inputValue(), /<switch-yard hero /);
     await page.getByLabel('Jobs 1').fill('#010203');
     await choose('Light');
-    assert.equal(await code('Hugo'), '{{< switchyard hero=true state="v=1&nodes=8&t=900" theme="light" color-running="#010203" color-reserved="#4da2ed" color-yours="#e773b4" >}}');
+    assert.equal(await code('Hugo'), '{{< switchyard hero=true state="v=2&nodes=8&t=900" theme="light" color-running="#010203" color-reserved="#4da2ed" color-yours="#e773b4" >}}');
   });
 
   await t.test('for each light figure, in the colors of the preview', async (t) => {

@@ -42,8 +42,8 @@ test('a story follows the reader in both directions, and names a wrong attribute
   assertNoErrors(app);
 });
 
-test('steps and commands name a node by its label, and the spelling of links still counts from 0', async (t) => {
-  const actions = ['kill n13', 'crash_node:n13', 'kill n02', 'restart n2', 'kill B', 'partition A,n05,client'];
+test('steps and commands name a node by its label', async (t) => {
+  const actions = ['kill n13', 'crash_node:n14', 'kill n02', 'restart n2', 'kill B', 'partition A,n05,client'];
   const steps = actions.map((action) => `<p data-camera="queue" data-action="${action}"></p>`).join('');
   const host = await visitHost(t, `<script src="/switchyard/embed.js"></script>${steps}<switch-yard story="body"></switch-yard>`);
   const app = await host.embedded();

@@ -6,7 +6,7 @@ import { canReadPixels } from '../figure/pixels.js';
 /** @typedef {['PASS' | 'SLOW' | 'FAIL' | 'SKIP', string]} Result */
 /** @typedef {[string, (yard: Yard) => Promise<Result>]} Check */
 
-const RUN = 'v=1&i=620:crash_node:n3,700:crash_replica:A&t=1800&paused=1';
+const RUN = 'v=2&i=620:crash_node:n04,700:crash_replica:A&t=1800&paused=1';
 /** tests/browser/check-page.test.mjs compares this with the command line. */
 export const DIGEST = '3e71c257594285d2';
 const SCENES = { cluster: 'A small cluster', llama3: "Llama 3's 16,384 GPUs", inference: 'Inference beside training', quotas: 'Kubernetes quotas', nvl72: 'NVL72 racks', compare: 'Side by side' };

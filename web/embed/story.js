@@ -11,15 +11,18 @@ const READING_LINE = 0.7;
 const UNITS = { '': 1, s: 1, min: 60, h: 3600, d: 86_400 };
 
 /**
- * An action in the syntax of links. As in a figure's events, `kill n13` names a node by its label, which counts from 1.
+ * An action in the syntax of links, whose format 1 has a node's index where format 2 has its name.
  * @param {string} action
+ * @param {boolean} hasNames
  */
-function intervention(action) {
+function intervention(action, hasNames) {
   const [verb, ...names] = action.trim().split(/[\s,]+/);
-  if (!['kill', 'restart', 'partition'].includes(verb) || names.length === 0) return action;
-  const hosts = names.map((name) => (name === 'client' ? 'login' : name.replace(/^n(\d+)$/, (_, label) => `n${label - 1}`))).join('.');
+  const withIndexes = (/** @type {string} */ text) => text.replace(/\bn(\d+)\b/g, (_, label) => `${hasNames ? '' : 'n'}${label - 1}`);
+  if (!['kill', 'restart', 'partition'].includes(verb) || names.length === 0) return hasNames ? action : withIndexes(action);
+  // As in a figure's events, `n2` also stands for `n02`.
+  const hosts = withIndexes(names.map((name) => (name === 'client' ? 'login' : name)).join('.'));
   if (verb === 'partition') return `partition:${hosts}`;
-  return `${verb === 'kill' ? 'crash' : verb}_${hosts.startsWith('n') ? 'node' : 'replica'}:${hosts}`;
+  return `${verb === 'kill' ? 'crash' : verb}_${/^[A-Z]$/.test(hosts) ? 'replica' : 'node'}:${hosts}`;
 }
 
 /**
@@ -75,7 +78,7 @@ export default class Story {
     if (document.readyState === 'loading') return void Object.assign(settings, { start: 'click' });
     const link = new URLSearchParams(settings.state.replace(/^[^#]*#|^https?:.*/, '') || (settings.lab ? '' : 'scene=cluster'));
     this.#read(settings.story, Number(settings.t || link.get('t') || 600) || 0);
-    const actions = this.#steps.flatMap(({ t, action }) => (action ? `${t}:${intervention(action)}` : []));
+    const actions = this.#steps.flatMap(({ t, action }) => (action ? `${t}:${intervention(action, link.get('v') === '2')}` : []));
     if (actions.length > 0) link.set('i', [link.get('i') ?? [], actions].flat().join());
     if (this.#steps.length > 0) link.set('t', `${this.#steps[0].t}`);
     link.set('paused', '1');

@@ -83,7 +83,7 @@ fn the_course_and_its_electives() {
         let [name, title, chapter, about] =
             ["name", "title", "chapter", "about"].map(|key| lab[key].as_str().unwrap());
         let edition = lab.get("edition").map(|edition| format!(".{edition}")).unwrap_or_default();
-        let link = format!("[{title}](../../index.html#v=1&lab={name}{edition})");
+        let link = format!("[{title}](../../index.html#v=2&lab={name}{edition})");
         if lab["elective"] == true {
             electives.push([chapter.to_owned(), link, about.to_owned()]);
         } else {

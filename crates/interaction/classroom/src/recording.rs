@@ -11,7 +11,7 @@ use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_lessons::lab::{Lab, StepError, Text};
 use switchyard_link::{Base, Files, Link, Writer};
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{Event, Intervention, World};
+use switchyard_sim::{Event, Intervention, World, node_names};
 
 use crate::assignment::{check_name, lab_link};
 
@@ -83,23 +83,26 @@ impl Recording {
     /// With a sentence for the teacher.
     pub fn build(&self) -> Result<Recorded, String> {
         check_name("title", &self.title)?;
-        let links = self.stops.iter().map(|stop| read_link(&stop.link)).collect::<Result<Vec<_>, _>>()?;
-        let (Some(first), Some(last)) = (links.first(), links.last()) else {
-            return Err("Add at least one step.".to_owned());
-        };
-        let mut source = first.origin.source(Files::default())?;
+        let mut links = self.stops.iter().map(|stop| read_link(&stop.link)).collect::<Result<Vec<_>, _>>()?;
+        let mut source = links.first().ok_or("Add at least one step.")?.origin.source(Files::default())?;
         let world = source.world().map_err(|error| error.to_string())?;
+        links
+            .iter_mut()
+            .try_for_each(|link| link.find_nodes(world.shared_fleet()))
+            .map_err(|error| error.to_string())?;
+        let (first, last) = (&links[0], &links[links.len() - 1]);
         // The scenario plans what happened before the first stop.
         source.scenario.interventions.extend(actions(first));
         let (steps, mut keys): (Vec<_>, Vec<_>) = self.steps(&links, &world)?.into_iter().unzip();
         let jobs = Value::from(job_lines(&source, &world, moment(last))?);
         let file = |keys: &[Value]| {
-            format!(
+            let indexed = format!(
                 "{{\"lab\": 1, \"title\": {}, \"fixed_seed\": true,\n\"steps\": [\n{}\n],\n\"scenario\": {},\n\"jobs\": {jobs}}}\n",
                 Value::from(self.title.trim()),
                 keys.iter().map(Value::to_string).collect::<Vec<_>>().join(",\n"),
-                source.scenario.to_json().trim_end(),
-            )
+                source.scenario.to_indexed_json().trim_end(),
+            );
+            node_names::file_with_names(indexed, &source.scenario)
         };
         for (listed, step) in steps.iter().zip(&mut keys) {
             step["text"] = escaped(&listed.text).into();

@@ -104,6 +104,7 @@ pub(crate) fn write_link(shared: &Link, at: SimTime, actions: &[Intervention]) -
     let link = Link {
         origin: shared.origin.clone(),
         acts: Some(acts),
+        nodes: shared.nodes.clone(),
         moment: Moment { at: Some(at), ..Moment::default() },
         paused: Some(true),
         display: shared.display.clone(),

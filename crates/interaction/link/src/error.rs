@@ -14,7 +14,7 @@ pub enum LinkError {
         "This link was created by a newer version of Switchyard (format {0}). Open it on the site it came from."
     )]
     Newer(u64),
-    #[error("This link doesn't describe a run. A valid link looks like #v=1&lab=backfill.")]
+    #[error("This link doesn't describe a run. A valid link looks like #v=2&lab=backfill.")]
     NoKeys,
     #[error("This link is incomplete or damaged. Ask the sender to resend it, and copy the whole link.")]
     Damaged,

@@ -10,6 +10,7 @@ mod import_tests;
 #[cfg(test)]
 mod lab_tests;
 mod limits;
+mod nodes;
 mod opening;
 mod origin;
 mod packing;
@@ -24,6 +25,7 @@ mod released;
 mod samples;
 #[cfg(test)]
 mod scene_tests;
+mod scripts;
 mod share;
 mod simple;
 #[cfg(test)]
@@ -35,6 +37,7 @@ use std::sync::Arc;
 
 pub use error::LinkError;
 pub use limits::{LAST_MOMENT, MOST_CHARS};
+pub use nodes::Nodes;
 pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};
 pub use packing::{deflate, inflate_up_to};
@@ -63,6 +66,9 @@ pub use write::Writer;
 /// page's default.
 pub const SPEED: f64 = 60.0;
 
+/// The format that is written. Format 1 only differs in how it spells nodes.
+const FORMAT: u64 = 2;
+
 /// A parsed link. A field that is `None` takes its value from the lab, or from the format's default.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Link {
@@ -74,6 +80,7 @@ pub struct Link {
     pub step: Option<String>,
     /// The user's actions in time order, excluding the scenario's own interventions.
     pub acts: Option<Arc<[Intervention]>>,
+    pub nodes: Nodes,
     /// Whether the scene shows the baseline, which is the run without the last action.
     pub baseline: bool,
     pub moment: Moment,
@@ -86,6 +93,8 @@ pub struct Link {
     pub forecast: ForecastQuestion,
     /// The text in the script editor, if it hasn't been run.
     pub draft: Option<String>,
+    /// Whether the sender's run had a script that the link leaves out.
+    pub omits_script: bool,
     /// A link to a page says nothing else, and leaves the run behind the page alone.
     pub page: Option<FullPage>,
     pub present: Option<Presentation>,
@@ -143,6 +152,7 @@ impl Link {
             return;
         }
         let (world, head) = (time.world(), time.history().world());
+        self.nodes = Nodes::Of(Arc::clone(world.shared_fleet()));
         let is_amid = !playing && world.next_at().is_some_and(|next| next <= world.now());
         self.moment = Moment {
             at: Some(world.now()),

@@ -2,7 +2,6 @@
 //! changes nothing.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
 
 use switchyard_actions::baseline::{Swap, visitor_acts};
 use switchyard_actions::timeline::{Timeline, is_flooded};
@@ -61,17 +60,19 @@ impl Opening {
         }
         let has_steps =
             link.questions || link.origin.policy.is_none() && (link.step.is_some() || !link.path.is_empty());
-        let lab = link.origin.lab(files).filter(|_| has_steps && source.from.is_none());
-        if let Some(lab) = lab.filter(|lab| lab.fixed_seed) {
+        let lab = link.origin.lab(files).filter(|_| has_steps && source.from.is_none()).cloned();
+        if let Some(lab) = lab.as_ref().filter(|lab| lab.fixed_seed) {
             source.scenario.seed = lab.scenario.seed;
         }
-        let retrace =
-            lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
         let scene = link.origin.scene.as_ref().filter(|_| source.from.is_none());
         let Worlds { main: world, twin } = match scene.and_then(|scene| scene.open()?.worlds(&source)) {
             Some(worlds) => worlds?,
             None => RunSource { from: None, ..source.clone() }.loaded_world()?.into(),
         };
+        link.find_nodes(world.shared_fleet())?;
+        link.acts =
+            link.acts.map(|acts| acts.iter().map(|act| link.origin.positions.reveal_in(act)).collect());
+        let retrace = lab.map(|lab| Retrace::new(lab, source.clone(), &link.path, link.step.clone()));
         let mut opening = Opening {
             late_start: source.from.map(|at| source.late_start(at)).transpose()?,
             retrace: retrace.transpose()?,

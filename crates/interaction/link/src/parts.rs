@@ -5,6 +5,7 @@ use std::sync::Arc;
 use switchyard_lessons::lab::{Lab, Move};
 
 use super::limits::{self, MOST_CHARS, MOST_INFLATED, TOO_LARGE, TOO_LONG};
+use super::nodes::Spelling;
 use super::packing::{deflate, inflate, repaired_pairs};
 use super::values::{lab_move, move_text};
 use super::{Base, Link, LinkError, Origin};
@@ -31,9 +32,9 @@ pub fn unpack(key: &str, fragment: &str) -> Result<String, LinkError> {
     inflate(&repaired_pairs(fragment)?.into_iter().rfind(|pair| pair.0 == key).ok_or(LinkError::Damaged)?.1)
 }
 
-/// Each move as the key `path` spells it.
+/// Each move as the key `path` spells it in format 1.
 pub fn write_moves(moves: &[Move]) -> Vec<String> {
-    moves.iter().map(move_text).collect()
+    moves.iter().map(|one| move_text(one, Spelling::Stored)).collect()
 }
 
 impl Link {
@@ -53,7 +54,8 @@ impl Link {
 /// When a move is malformed, or the moves exceed the limits of links.
 pub fn read_moves(moves: &[String]) -> Result<Vec<Move>, LinkError> {
     let read = |text: &String| {
-        lab_move(text).ok_or_else(|| LinkError::value("path", text, "a move, such as n or a1"))
+        lab_move(text, Spelling::Stored)
+            .ok_or_else(|| LinkError::value("path", text, "a move, such as n or a1"))
     };
     let link = Link { path: moves.iter().map(read).collect::<Result<_, _>>()?, ..Link::default() };
     limits::check(&link).map(|()| link.path)

@@ -76,7 +76,7 @@ fn run_names(source: &RunSource) -> FileNames {
 
 impl Positions {
     pub(super) fn of(origin: &Origin, files: Files<'_>, source: Option<&RunSource>) -> Arc<Positions> {
-        if !origin.base.needs_files() || origin.is_sample() {
+        if !origin.has_own_files() {
             return Arc::default();
         }
         let early = early_names(&origin.base, files);
@@ -119,6 +119,11 @@ impl Positions {
         act
     }
 
+    /// The names from the files that occur in a text.
+    pub fn names_in(&self, text: &str) -> Vec<&str> {
+        self.all.found_in(text)
+    }
+
     pub(super) fn hide_policy(&self, name: &str) -> String {
         Renamer::hiding(&self.early).parts(name, &['+'])
     }
@@ -128,7 +133,7 @@ impl Positions {
         Renamer::revealing(&self.early).origin(origin);
     }
 
-    /// The reverse of [`hide`](Self::hide).
+    /// The reverse of [`hide`](Self::hide), for everything but the actions.
     pub(super) fn reveal(&self, link: &mut Link) {
         if self.all.is_empty() {
             return;
@@ -136,61 +141,64 @@ impl Positions {
         let renamer = Renamer::revealing(&self.all);
         renamer.origin(&mut link.origin);
         renamer.link(link);
-        let reveal = |act: &Intervention| {
-            let mut act = act.clone();
-            renamer.command(&mut act.command);
-            if let (Command::SetQueues(new), Some(own)) = (&mut act.command, &self.queues)
-                && new.objects == [OWN_QUEUES]
-            {
-                let new = Arc::make_mut(new);
-                (new.objects, new.dump) = (own.objects.clone(), own.dump.clone());
-            }
-            act
-        };
-        link.acts = link.acts.take().map(|acts| acts.iter().map(reveal).collect());
         for change in link.forecast.changes.iter_mut().filter(|_| self.snapshot.is_some()) {
             if matches!(change.0, ChangeKind::Drain | ChangeKind::Resume) && !change.1.contains('[') {
                 change.1 = hostlist(&change.1.split(',').collect::<Vec<_>>());
             }
         }
     }
+
+    pub(super) fn reveal_in(&self, act: &Intervention) -> Intervention {
+        let mut act = act.clone();
+        Renamer::revealing(&self.all).command(&mut act.command);
+        if let (Command::SetQueues(new), Some(own)) = (&mut act.command, &self.queues)
+            && new.objects == [OWN_QUEUES]
+        {
+            let new = Arc::make_mut(new);
+            (new.objects, new.dump) = (own.objects.clone(), own.dump.clone());
+        }
+        act
+    }
 }
 
 /// Visits each place in a link that can hold a name.
-struct Renamer<'a>(Box<Rename<'a>>);
+struct Renamer<'a> {
+    rename: Box<Rename<'a>>,
+    is_revealing: bool,
+}
 
 type Rename<'a> = dyn Fn(&str) -> Option<String> + 'a;
 
 impl<'a> Renamer<'a> {
     fn hiding(names: &'a FileNames) -> Self {
-        Renamer(Box::new(|name| names.position(name).map(|(kind, number)| format!("file-{kind}-{number}"))))
+        let rename = |name: &str| names.position(name).map(|(kind, number)| format!("file-{kind}-{number}"));
+        Renamer { rename: Box::new(rename), is_revealing: false }
     }
 
     fn revealing(names: &'a FileNames) -> Self {
-        Renamer(Box::new(|position| {
+        let rename = |position: &str| {
             let (kind, number) = position.strip_prefix("file-")?.split_once('-')?;
             names.name(kind, number.parse().ok()?).map(str::to_owned)
-        }))
+        };
+        Renamer { rename: Box::new(rename), is_revealing: true }
     }
 
     fn name<T: AsRef<str> + From<String>>(&self, name: &mut T) {
-        if let Some(other) = self.0(name.as_ref()) {
+        if let Some(other) = (self.rename)(name.as_ref()) {
             *name = other.into();
         }
     }
 
     fn parts(&self, text: &str, separators: &[char]) -> String {
-        rename_parts(text, separators, &self.0)
+        rename_parts(text, separators, &self.rename)
     }
 
-    /// Replaces the names in a script's string literals and comments. Elsewhere, the same word would be code.
+    /// A script is written as it is or not at all, but those in links of format 1 may have positions.
     fn script(&self, text: &str) -> String {
-        let in_line = |line: &str| {
-            let (code, comment) = line.split_at(line.find("//").unwrap_or(line.len()));
-            self.parts(code, &['"', '`'])
-                + &self.parts(comment, &['"', '`', '/', ' ', ',', '.', ':', '\'', '\n'])
-        };
-        text.split_inclusive('\n').map(in_line).collect()
+        match self.is_revealing {
+            true => self.parts(text, &['"', '`', '/', ' ', ',', '.', ':', '\'', '\n']),
+            false => text.to_owned(),
+        }
     }
 
     fn origin(&self, origin: &mut Origin) {

@@ -73,8 +73,8 @@ fn actions_on_a_trace_have_positions() {
             "account": "@vision", "partition": "@batch", "features": ["@ocean"]}},
         {"create_reservation": {"name": "demo", "start": "30 d", "end": "31 d", "nodes": ["n0"], "users": ["@user02"],
             "accounts": ["@climate"]}},
-        {"set_script": "fn priority(job) { if job.team == \"@vision\" { 2 } else { 1 } }"},
         {"drain": {"node": "n1", "reason": "ask @ann"}},
+        {"set_script": "/* for @user02 */ fn priority(job) { #{ @vision: 2 }[job.team] ?? 0 }"},
     ]);
     let commands: Vec<Command> = serde_json::from_str(&mark(&actions.to_string())).unwrap();
     let mut time = Timeline::new(source.loaded_world().unwrap());
@@ -85,11 +85,18 @@ fn actions_on_a_trace_have_positions() {
     link.draft = Some(mark("fn priority(job) {\n  // 100% + more & \"@climate\""));
 
     let received = send(&link, &import).link;
-    assert_eq!(received.draft, link.draft);
+    assert!(received.omits_script && received.draft.is_none());
     let received = received.acts.unwrap();
     let received: Vec<&Command> = received.iter().map(|act| &act.command).collect();
-    assert_eq!(received[..3], Vec::from_iter(&commands[..3]));
-    assert!(matches!(received[3], Command::Drain { reason, .. } if &**reason == "not shared"));
+    assert_eq!(received[..2], Vec::from_iter(&commands[..2]));
+    assert!(matches!(received[2..], [Command::Drain { reason, .. }] if &**reason == "not shared"));
+
+    let scripts = link.without_scripts().1.concat();
+    assert_eq!(link.origin.positions.names_in(&scripts), ["@climate", "@user02", "@vision"].map(mark));
+    let whole = Link::read(&Writer::default().write_with_scripts(&link).unwrap()).unwrap();
+    assert_eq!(whole.without_scripts().1.concat(), scripts);
+    // A link that hasn't been opened yet is written as it was read.
+    assert!(!Writer::default().write(&whole).unwrap().contains("z="));
     let summary = report(Some(&link.origin), time.world());
     assert!(summary.contains("Interventions: 4") && !summary.contains(MARKER), "{summary}");
 }

@@ -17,13 +17,14 @@ use switchyard_settings::cluster_plan::{ClusterPlan, stored_key};
 use switchyard_settings::{FrontEnd, Setting, table};
 use switchyard_sim::Scenario;
 
+use super::nodes::Spelling;
 use super::origin::NODES;
 use super::packing::{Pairs, inflate, pairs, repaired_pairs};
 use super::released::is_shorthand;
 use super::values::{act, camera, items, lab_move, moment, number, seconds, value_of, whole};
 use super::{
-    Base, Compared, Display, ForecastQuestion, Link, LinkError, Machines, Moment, Origin, Presentation,
-    limits,
+    Base, Compared, Display, FORMAT, ForecastQuestion, Link, LinkError, Machines, Moment, Nodes, Origin,
+    Presentation, limits,
 };
 
 const SECONDS: &str = "seconds or a duration, such as 90.5 or 2h";
@@ -61,7 +62,7 @@ impl Keys {
         &self,
         key: &str,
         expected: &'static str,
-        read: fn(&str) -> Option<T>,
+        read: &dyn Fn(&str) -> Option<T>,
     ) -> Result<Option<Vec<T>>, LinkError> {
         let one =
             |text| read(text).ok_or_else(|| LinkError::value(&format!("an item in {key}"), text, expected));
@@ -278,9 +279,11 @@ impl Link {
     /// When the link is malformed, uses a newer format, or exceeds a limit.
     pub fn read(text: &str) -> Result<Link, LinkError> {
         let mut keys = Keys { pairs: repaired_pairs(text)?, is_known: false.into() };
-        if let Some(version @ 2..) = keys.get("v", "1", |text| text.parse::<u64>().ok().filter(|v| *v > 0))? {
-            return Err(LinkError::Newer(version));
-        }
+        let spelling = match keys.get("v", "1 or 2", |text| text.parse::<u64>().ok().filter(|v| *v > 0))? {
+            None | Some(1) => Spelling::Stored,
+            Some(FORMAT) => Spelling::Names(None),
+            Some(version) => return Err(LinkError::Newer(version)),
+        };
         if let Some(packed) = keys.text("z") {
             keys.pairs = [pairs(&inflate(packed)?), keys.pairs].concat();
         }
@@ -318,8 +321,9 @@ impl Link {
                 ..Link::default()
             });
         }
-        let mut acts =
-            keys.list("i", "an action, such as 600:crash_node:n3", act).map_err(LinkError::in_action)?;
+        let mut acts = keys
+            .list("i", "an action, such as 600:crash_node:n12", &|text| act(text, spelling))
+            .map_err(LinkError::in_action)?;
         acts.iter_mut().for_each(|acts| acts.shared_sort_by_key(|act| act.at));
         let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());
         let origin = keys.origin(scene)?;
@@ -334,9 +338,15 @@ impl Link {
                 && origin.scene.is_none()
                 && matches!(origin.base, Base::Lab(_) | Base::LabFile(_)),
             origin,
-            path: keys.list("path", "a move, such as n or a1", lab_move)?.unwrap_or_default(),
+            path: keys
+                .list("path", "a move, such as n or a1", &|text| lab_move(text, spelling))?
+                .unwrap_or_default(),
             step: keys.text("step").map(str::to_owned),
             acts: acts.map(Arc::from),
+            nodes: match (spelling, ["i", "path"].map(|key| keys.text(key).map(str::to_owned))) {
+                (Spelling::Stored, _) | (_, [None, None]) => Nodes::Unnamed,
+                (Spelling::Names(_), [acts, path]) => Nodes::Unresolved { acts, path },
+            },
             baseline: keys.flag("baseline")?.unwrap_or(false),
             moment: Moment {
                 at: keys.get("t", SECONDS, moment)?,
@@ -350,6 +360,7 @@ impl Link {
             what_if: keys.question()?,
             forecast: keys.forecast()?,
             draft: keys.text("draft").map(str::to_owned),
+            omits_script: keys.flag("script_omitted")?.unwrap_or(false),
             page: None,
             present,
             slide: keys.get("slide", "a slide number, starting at 1", |text| {

@@ -32,6 +32,11 @@ impl Origin {
     pub fn is_sample(&self) -> bool {
         self.base == SAMPLE_SNAPSHOT || self.is_sample_history()
     }
+
+    /// Whether the run comes from a user's files, whose contents must stay out of links.
+    pub fn has_own_files(&self) -> bool {
+        self.base.needs_files() && !self.is_sample()
+    }
 }
 
 impl Files<'_> {

@@ -2,9 +2,9 @@
 //! nodes.
 
 use switchyard_actions::words::{clock_millis, counted, day, percent, span, unit};
-use switchyard_sim::World;
+use switchyard_sim::{Command, World};
 
-use super::values::text_of;
+use super::nodes::Spelling;
 use super::{Base, Origin};
 
 /// The maximum number of interventions listed in a report. The link still has all of them.
@@ -34,7 +34,7 @@ impl Origin {
             Base::Scenario(_) => "The link contains your entire scenario file and all your changes.",
             _ => {
                 "Your files stay private. The link contains their checksums and your changes, but none of the names \
-                 in them. A script keeps any other text that you typed. The recipient needs the same files."
+                 in them. The recipient needs the same files."
             }
         }
     }
@@ -83,7 +83,13 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
         format!("Invariant violations: {}", world.violations().len()),
         format!("Interventions: {}", done.len()),
     ];
-    lines.extend(listed.iter().map(|act| format!("  {}  {}", when(act.at), text_of(&act.command))));
+    let has_public_names = origin.is_some_and(|origin| !origin.has_own_files());
+    let spelling = Spelling::Names(has_public_names.then_some(world.fleet()));
+    let describe = |command: &Command| match command {
+        Command::SetScript(_) => "set_script".to_owned(),
+        _ => spelling.write(command),
+    };
+    lines.extend(listed.iter().map(|act| format!("  {}  {}", when(act.at), describe(&act.command))));
     lines.extend((done.len() > MOST_LISTED).then(|| format!("  and {} more", done.len() - MOST_LISTED)));
     lines.push(format!("Digest: {}", world.digest()));
     lines.join("\n")

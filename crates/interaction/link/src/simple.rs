@@ -5,14 +5,15 @@
 
 use switchyard_actions::pace;
 use switchyard_engine::sizes::page_scenario;
-use switchyard_model::SimTime;
+use switchyard_model::{FleetSpec, SimTime};
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, Intervention, Scenario, World};
 
+use super::nodes::Spelling;
 use super::origin::{SEED, YARD_OPENS_AT};
 use super::packing::pairs;
 use super::values::{act, act_text, items, moment, moment_text, number};
-use super::{MOST_CHARS, SPEED};
+use super::{FORMAT, MOST_CHARS, SPEED};
 
 /// The latest time that a simple link can open. The run is computed in one go, so a later moment is left to an
 /// [`Opening`](super::Opening).
@@ -33,20 +34,24 @@ impl SimpleLink {
         let mut link =
             SimpleLink { speed: SPEED, is_paused: false, seed: SEED, acts: Vec::new(), at: YARD_OPENS_AT };
         let (mut has_hardware, mut lacks_failover) = (false, false);
+        let (fleet, mut spelling, mut acts) =
+            (FleetSpec::yard().build().ok()?, Spelling::Stored, String::new());
         for (key, value) in pairs(fragment) {
             match (key.as_str(), value.as_str()) {
-                ("v", "1") => {}
+                ("v", "1") => spelling = Spelling::Stored,
+                ("v", "2") => spelling = Spelling::Names(Some(&fleet)),
                 ("scene", "cluster") => (has_hardware, lacks_failover) = (true, true),
                 ("hardware", "dgx-h100") => has_hardware = true,
                 ("nic_failover", "off") => lacks_failover = true,
                 ("seed", seed) => link.seed = seed.parse().ok()?,
-                ("i", acts) => link.acts = items(acts).into_iter().map(act).collect::<Option<_>>()?,
+                ("i", _) => acts = value,
                 ("t", at) => link.at = moment(at)?,
                 ("speed", speed) => link.speed = pace::clamp(number(speed)?),
                 ("paused", "0" | "1") => link.is_paused = value == "1",
                 _ => return None,
             }
         }
+        link.acts = items(&acts).into_iter().map(|text| act(text, spelling)).collect::<Option<_>>()?;
         let is_in_order = link.acts.iter().map(|act| act.at).chain([link.at, LATEST]).is_sorted();
         let is_simple = has_hardware && lacks_failover && link.acts.iter().all(switches_power);
         (is_simple && is_in_order && fragment.len() <= MOST_CHARS).then_some(link)
@@ -70,8 +75,9 @@ impl SimpleLink {
 
     /// The fragment for a later moment of this link's world, or an empty string if it would be too long.
     pub fn write(&self, world: &World, speed: f64, is_playing: bool) -> String {
-        let mut text = "v=1&hardware=dgx-h100&nic_failover=off".to_owned();
-        let acts: Vec<String> = world.interventions().iter().map(act_text).collect();
+        let mut text = format!("v={FORMAT}&hardware=dgx-h100&nic_failover=off");
+        let spelling = Spelling::Names(Some(world.fleet()));
+        let acts: Vec<String> = world.interventions().iter().map(|act| act_text(act, spelling)).collect();
         let keys = [
             ("seed", (self.seed != SEED).then(|| self.seed.to_string())),
             ("i", (!acts.is_empty()).then(|| acts.join(","))),

@@ -10,6 +10,7 @@ use switchyard_model::SimTime;
 use switchyard_settings::duration;
 use switchyard_sim::Intervention;
 
+use super::nodes::Spelling;
 use super::{Camera, LAST_MOMENT};
 
 /// The keywords that are followed by a list, as in `partition:A.B.n7`.
@@ -59,7 +60,7 @@ pub(super) fn items(text: &str) -> Vec<&str> {
 
 /// Expands the short syntax, so that `order:hold:7` becomes `{"order":{"hold":7}}`. JSON is returned
 /// unchanged.
-fn to_json(text: &str) -> String {
+pub(super) fn to_json(text: &str) -> String {
     if text.starts_with('{') {
         return text.to_owned();
     }
@@ -83,7 +84,7 @@ pub(super) fn text_of(value: &impl serde::Serialize) -> String {
     shortest(serde_json::to_string(value).unwrap_or_default())
 }
 
-fn shortest(json: String) -> String {
+pub(super) fn shortest(json: String) -> String {
     let short = json.replace(['{', '}', '[', ']', '"'], "").replace(',', ".");
     if is_plain(&short) && to_json(&short) == json { short } else { json }
 }
@@ -98,16 +99,16 @@ pub(super) fn value_of<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_str(&to_json(text)).ok()
 }
 
-pub(super) fn act(text: &str) -> Option<Intervention> {
+pub(super) fn act(text: &str, spelling: Spelling<'_>) -> Option<Intervention> {
     let (at, command) = text.split_once(':')?;
-    Some(Intervention { at: moment(at)?, command: value_of(command)? })
+    Some(Intervention { at: moment(at)?, command: spelling.read(command)? })
 }
 
-pub(super) fn act_text(act: &Intervention) -> String {
-    format!("{}:{}", moment_text(act.at), text_of(&act.command))
+pub(super) fn act_text(act: &Intervention, spelling: Spelling<'_>) -> String {
+    format!("{}:{}", moment_text(act.at), spelling.write(&act.command))
 }
 
-pub(super) fn lab_move(text: &str) -> Option<Move> {
+pub(super) fn lab_move(text: &str, spelling: Spelling<'_>) -> Option<Move> {
     Some(match text.split_at_checked(1)? {
         ("n", "") => Move::Press(LabIntent::Next),
         ("a", number) => Move::Press(LabIntent::Answer(number.parse().ok()?)),
@@ -123,11 +124,11 @@ pub(super) fn lab_move(text: &str) -> Option<Move> {
         ("e", "") => Move::EndStep,
         ("r", "") => Move::Restart,
         ("t", at) => Move::Wait(moment(at)?),
-        _ => Move::Act(act(text)?),
+        _ => Move::Act(act(text, spelling)?),
     })
 }
 
-pub(super) fn move_text(one: &Move) -> String {
+pub(super) fn move_text(one: &Move, spelling: Spelling<'_>) -> String {
     match one {
         Move::Press(LabIntent::Answer(number)) => format!("a{number}"),
         Move::Press(LabIntent::Press(number)) => format!("b{number}"),
@@ -139,7 +140,7 @@ pub(super) fn move_text(one: &Move) -> String {
         Move::EndStep => "e".to_owned(),
         Move::Restart => "r".to_owned(),
         Move::Wait(at) => format!("t{}", moment_text(*at)),
-        Move::Act(act) => act_text(act),
+        Move::Act(act) => act_text(act, spelling),
     }
 }
 

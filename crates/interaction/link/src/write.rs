@@ -12,6 +12,7 @@
 //! - **`forecast_changes`:** The forecast's what-if, as JSON such as `[["drain","gpu[01-04]"]]`.
 //! - **`forecast_find`:** The forecast's search. The page writes it only for the sample.
 //! - **`draft`:** The text in the script editor, if it hasn't been run. Only Share writes it.
+//! - **`script_omitted`:** 1 if the sender's run had a script that the link leaves out.
 //! - **`entry`:** The index and term of the selected entry in the Raft log.
 //! - **`jobs_filter`, `jobs_sort`:** The job list's filter and sort column. A leading `-` sorts in descending order.
 //! - **`lease`:** The node lease in seconds, if not 300 or the file's.
@@ -35,7 +36,7 @@ use super::limits::{self, MOST_CHARS, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, T
 use super::origin::NODES;
 use super::packing::deflate;
 use super::values::{act_text, camera_text, is_plain, moment_text, move_text, text_of};
-use super::{Base, Compared, ForecastQuestion, Link, LinkError, Machines};
+use super::{Base, Compared, FORMAT, ForecastQuestion, Link, LinkError, Machines, Nodes};
 
 /// A longer value is compressed.
 const READABLE_CHARS: usize = 200;
@@ -103,6 +104,20 @@ impl Parts {
         }
     }
 
+    fn commands(&mut self, link: &Link) {
+        if let Nodes::Unresolved { acts, path } = &link.nodes {
+            self.put("path", path.clone().filter(|_| !link.path.is_empty()));
+            return self.put("i", acts.clone().filter(|_| link.acts.is_some()));
+        }
+        let spelling = link.spelling();
+        let moves = link.path.iter().map(|one| move_text(one, spelling));
+        self.list("path", (!link.path.is_empty()).then(|| moves.collect()));
+        self.list(
+            "i",
+            link.acts.as_ref().map(|acts| acts.iter().map(|act| act_text(act, spelling)).collect()),
+        );
+    }
+
     fn of(link: &Link) -> Parts {
         let (Link { origin, moment, display, .. }, mut parts) = (link, Parts::default());
         if let Some(scene) = &origin.scene {
@@ -130,8 +145,7 @@ impl Parts {
         parts.put("from", origin.from.map(moment_text));
         parts.put("from_limits", origin.limits.map(|limits| limits.to_string()));
         parts.put("step", link.step.clone());
-        parts.list("path", (!link.path.is_empty()).then(|| link.path.iter().map(move_text).collect()));
-        parts.list("i", link.acts.as_ref().map(|acts| acts.iter().map(act_text).collect()));
+        parts.commands(link);
         parts.number("baseline", link.baseline.then_some(1));
         parts.put("t", moment.at.map(moment_text));
         parts.number("event", moment.event);
@@ -152,6 +166,7 @@ impl Parts {
         parts.put("forecast_find", (!find.is_empty()).then(|| find.clone()));
         parts.put("forecast_changes", serde_json::to_string(changes).ok().filter(|_| !changes.is_empty()));
         parts.put("draft", link.draft.clone());
+        parts.number("script_omitted", link.omits_script.then_some(1));
         parts.number("check", display.has_replay_check.then_some(1));
         parts.list("tab", display.tab.map(|tab| tab.iter().map(text_of).collect()));
         parts.put("behind", display.behind.as_ref().map(text_of));
@@ -176,11 +191,22 @@ impl Parts {
 }
 
 impl Writer {
-    /// The fragment, without `#`.
+    /// The fragment, without `#`. For a run from the user's files, it has no script.
     ///
     /// # Errors
     /// When the link exceeds a limit, so that the recipient couldn't open it.
     pub fn write(&mut self, link: &Link) -> Result<String, LinkError> {
+        match link.origin.has_own_files() {
+            true => self.write_with_scripts(&link.without_scripts().0),
+            false => self.write_with_scripts(link),
+        }
+    }
+
+    /// For a link that stays in the browser's tab, or whose scripts the user has seen and chosen to share.
+    ///
+    /// # Errors
+    /// As for [`write`](Self::write).
+    pub fn write_with_scripts(&mut self, link: &Link) -> Result<String, LinkError> {
         limits::check(link)?;
         let Parts { readable, bulk } = Parts::of(&link.origin.positions.hide(link));
         if bulk.len() > MOST_INFLATED {
@@ -192,7 +218,7 @@ impl Writer {
             self.bulk = bulk;
         }
         // The compressed key must not come last, because chat apps treat a trailing - or _ as punctuation.
-        let text = format!("v=1{}{readable}", self.packed);
+        let text = format!("v={FORMAT}{}{readable}", self.packed);
         if text.len() > MOST_CHARS { Err(TOO_LONG) } else { Ok(text) }
     }
 }

@@ -209,10 +209,10 @@ impl FullPage {
 
     pub const fn link(self) -> &'static str {
         match self {
-            FullPage::Learn => "v=1&page=learn",
-            FullPage::Glossary => "v=1&page=glossary",
-            FullPage::Scenes => "v=1&page=scenes",
-            FullPage::Files => "v=1&page=files",
+            FullPage::Learn => "v=2&page=learn",
+            FullPage::Glossary => "v=2&page=glossary",
+            FullPage::Scenes => "v=2&page=scenes",
+            FullPage::Files => "v=2&page=files",
         }
     }
 

@@ -99,8 +99,8 @@ impl Scene {
     /// The link on its card.
     pub fn link(self) -> String {
         match self.definition().card_keys {
-            "" => format!("v=1&scene={}", self.name()),
-            keys => format!("v=1&scene={}&{keys}", self.name()),
+            "" => format!("v=2&scene={}", self.name()),
+            keys => format!("v=2&scene={}&{keys}", self.name()),
         }
     }
 

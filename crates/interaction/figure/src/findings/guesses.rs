@@ -203,7 +203,7 @@ impl Interactive for Guesses {
 
     /// The ticket is the same for every answer, so that it gives nothing away.
     fn link(&mut self, _: SimTime) -> Option<String> {
-        Some("v=1&incident=4711".to_owned())
+        Some("v=2&incident=4711".to_owned())
     }
 
     fn is_tall(&self) -> bool {

@@ -183,7 +183,7 @@ impl Interactive for Levers {
         (pair.example, pair.shows_levers) = (Some(self.run), true);
         let keys = Vec::from_iter(pair.keys().iter().map(|(key, value)| format!("{key}={value}")));
         // The queues need a few hours to build up.
-        Some(format!("v=1&scene=compare&{}&t=185min&speed=300", keys.join("&")))
+        Some(format!("v=2&scene=compare&{}&t=185min&speed=300", keys.join("&")))
     }
 
     fn is_tall(&self) -> bool {

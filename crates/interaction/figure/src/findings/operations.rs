@@ -189,7 +189,7 @@ impl Interactive for Operations {
     }
 
     fn link(&mut self, at: SimTime) -> Option<String> {
-        write_link(&Link::read("v=1&scene=operations").ok()?, at.clamp(START, self.until()), &self.actions)
+        write_link(&Link::read("v=2&scene=operations").ok()?, at.clamp(START, self.until()), &self.actions)
     }
 
     fn is_tall(&self) -> bool {

@@ -63,7 +63,7 @@ impl Element {
 
     pub(crate) fn lab_link(self, name: &str) -> Self {
         let name = switchyard_lessons::lab::latest_edition(name);
-        self.link(&format!("v=1&lab={name}"), &Intent::Lab(LabIntent::Open(name)))
+        self.link(&format!("v=2&lab={name}"), &Intent::Lab(LabIntent::Open(name)))
     }
 
     /// A link that the browser opens in a new tab.
