@@ -14,6 +14,8 @@ interface Window {
     switchyard_open_link(fragment: string): string | undefined;
     /** Internal: between src/navigation/link and web/shell/history.mjs. */
     switchyard_navigate(fragment: string): string | undefined;
+    switchyard_history(): string;
+    switchyard_dialogs_changed(): void;
     switchyard_revisit(fragment: string, entry: number): string | undefined;
     /** Internal: for web/shell/script/chart.mjs. */
     switchyard_chart(request: string): string;

@@ -210,9 +210,7 @@ impl Simulation {
 
 pub(crate) fn plugin(app: &mut App) {
     let browser = app.world().resource::<Browser>().clone();
-    let opener = crate::state::link::Opener::at_start(&browser);
-    let has_link = opener.is_opening();
-    app.insert_non_send(opener);
+    let has_link = app.world().non_send::<crate::state::link::Opener>().is_opening();
     // The default scenario is built in and tested. The page can't start without it.
     match new_run::first(has_link) {
         Ok(simulation) => app.insert_resource(simulation),

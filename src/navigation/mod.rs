@@ -1,7 +1,7 @@
 //! Hands each command to its owner, changes the visitor's [`Location`], and keeps links, the address bar and the history in step with it.
 
 pub(crate) mod dispatch;
-mod history;
+pub(crate) mod history;
 pub(crate) mod link;
 mod selection;
 mod zoom;
@@ -16,7 +16,6 @@ use switchyard_lessons::lab::LabView;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hall::Hall;
 
-use self::history::History;
 use crate::app::{BeforeSimulate, Simulating};
 use crate::driver::{LastRestart, Simulation};
 use crate::features::labs::Labs;
@@ -85,7 +84,7 @@ pub(crate) fn follow_run(world: &mut World) {
 
 pub(crate) fn facts(world: &World) -> Facts<'_> {
     let (simulation, page) = (world.resource::<Simulation>(), world.resource::<Page>());
-    let (captions, history) = (world.resource::<Captions>(), world.resource::<History>());
+    let captions = world.resource::<Captions>();
     let (shown, newest) = (simulation.world(), simulation.timeline().history().world());
     Facts {
         world: shown,
@@ -93,7 +92,7 @@ pub(crate) fn facts(world: &World) -> Facts<'_> {
         is_framed: world.resource::<CurrentSurroundings>().0.framed,
         has_header: page.options.controls == Controls::Full,
         has_controls: page.options.controls != Controls::None,
-        is_home_run: history.is_at_home() && page.place() == Location::home().place(),
+        is_home_run: history::is_at_home() && page.place() == Location::home().place(),
         has_own_files: links::has_own_files(),
         is_importing: simulation.imports.is_shown(),
         is_hall: Hall::of(shown.fleet().racks().len()).is_some(),

@@ -12,6 +12,7 @@ use switchyard_panels::system_text::TextImage;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_worker::{Module, Output, Server, json};
 
+use crate::navigation::history::reload::switchyard_history;
 use crate::platform::browser::{Command, Download, LoadError, Platform, Saved, Timeout, WorkerPort};
 
 type Callback = Mutex<Option<Box<dyn FnOnce() + Send>>>;
@@ -43,6 +44,10 @@ pub(super) struct Contents {
     pub(super) blocks: BTreeMap<String, Value>,
     /// What the tab keeps across a reload, by name.
     pub(super) tab_storage: BTreeMap<String, String>,
+    pub(super) open_dialogs: usize,
+    /// The options of the Share dialog that was opened last.
+    pub(super) share_options: Value,
+    saved_history: String,
     timeouts: Vec<Weak<Callback>>,
 }
 
@@ -55,9 +60,24 @@ impl Contents {
 }
 
 impl FakeBrowser {
+    /// What is left of the tab when the page is reloaded now.
+    pub(super) fn reloaded(&self) -> FakeBrowser {
+        let before = self.contents();
+        FakeBrowser(Mutex::new(Contents {
+            address: before.address.clone(),
+            history: before.history.clone(),
+            forward: before.forward.clone(),
+            entry: [before.entry[0]; 2],
+            tab_storage: before.tab_storage.clone(),
+            saved_history: format!("[{},{}]", before.entry[0], switchyard_history()),
+            ..Contents::default()
+        }))
+    }
+
     /// Moves to the previous or the next entry, if there is one, and returns it.
     pub(super) fn go(&self, is_back: bool) -> Option<(String, usize)> {
-        let Contents { history, forward, address, entry, .. } = &mut *self.contents();
+        let Contents { history, forward, address, entry, open_dialogs, .. } = &mut *self.contents();
+        *open_dialogs = open_dialogs.saturating_sub(1);
         let (from, to) = if is_back { (history, forward) } else { (forward, history) };
         let next = from.pop()?;
         to.push((std::mem::replace(address, next.0.clone()), std::mem::replace(&mut entry[0], next.1)));
@@ -104,7 +124,10 @@ impl Platform for FakeBrowser {
             }
             Command::SetTitle(title) => contents.title = title.to_owned(),
             Command::ShowLinkError(message) => contents.link_error = message.to_owned(),
-            Command::Share { fragment, .. } => contents.shared_links.push(fragment.to_owned()),
+            Command::Share { fragment, options, .. } => {
+                contents.shared_links.push(fragment.to_owned());
+                contents.share_options = serde_json::from_str(options).unwrap();
+            }
             Command::Save { name, .. } => contents.saved_files.push(name.to_owned()),
             Command::ReportToHost { state, is_answer: true, .. } => {
                 contents.host_answers.push(state.to_owned());
@@ -159,6 +182,14 @@ impl Platform for FakeBrowser {
 
     fn link_in_address(&self) -> String {
         self.contents().address.clone()
+    }
+
+    fn saved_history(&self) -> String {
+        self.contents().saved_history.clone()
+    }
+
+    fn open_dialogs(&self) -> usize {
+        self.contents().open_dialogs
     }
 
     fn figure_start(&self) -> Option<String> {

@@ -194,11 +194,7 @@ fn in_new_tab<T: Send>(address: &str, test: impl FnOnce(&mut TestApp) -> T + Sen
 
 /// Runs a test with the app that a reload would start.
 fn after_reload<T: Send>(app: &TestApp, test: impl FnOnce(&mut TestApp) -> T + Send) -> T {
-    app.browser.fire_timeouts();
-    let (browser, before) = (FakeBrowser::default(), app.browser.contents());
-    browser.contents().address.clone_from(&before.address);
-    browser.contents().tab_storage.clone_from(&before.tab_storage);
-    in_browser(browser, test)
+    in_browser(app.browser.reloaded(), test)
 }
 
 fn in_browser<T: Send>(browser: FakeBrowser, test: impl FnOnce(&mut TestApp) -> T + Send) -> T {

@@ -51,7 +51,10 @@ fn back_and_then_forward_restores_the_location() {
         in_new_tab(START, |app| {
             stall_workers();
             for intent in sequence {
-                let before = without_layers(app.press(intent.clone()));
+                if app.press(intent.clone()).page().has_dialog() {
+                    assert!(app.go(true) && !app.page().has_dialog(), "after {intent:?}");
+                }
+                let before = without_layers(app);
                 if app.go(true) {
                     assert!(app.go(false));
                     assert_eq!(**app.page(), before, "after {intent:?}");
@@ -62,6 +65,110 @@ fn back_and_then_forward_restores_the_location() {
             }
         });
     }
+}
+
+/// What a visitor does in [`follow`].
+#[derive(Clone, Debug)]
+enum Step {
+    Press(Intent),
+    Card(Scene),
+    Back,
+    Forward,
+    Reload,
+}
+
+/// Takes the steps, and returns the scene, the view and the run after each one. `reloads` is whether to take those steps too.
+fn follow(app: &mut TestApp, steps: &[Step], reloads: bool) -> Vec<String> {
+    stall_workers();
+    let mut seen = Vec::new();
+    for (index, step) in steps.iter().enumerate() {
+        match step {
+            Step::Press(intent) => _ = app.press(intent.clone()),
+            Step::Card(scene) => {
+                app.press(Intent::ShowPage(Some(FullPage::Scenes))).press(Intent::OpenScene(*scene));
+            }
+            Step::Back => _ = app.go(true),
+            Step::Forward => _ = app.go(false),
+            Step::Reload if reloads => {
+                seen.extend(after_reload(app, |app| follow(app, &steps[index + 1..], true)));
+                break;
+            }
+            Step::Reload => continue,
+        }
+        let (page, changes) = (app.page(), app.simulation().world().interventions());
+        let changes: Vec<_> = changes.iter().map(|change| &change.command).collect();
+        seen.push(format!("{step:?}: {:?} {:?} {:?} {changes:?}", page.scene(), page.page(), page.details()));
+    }
+    seen
+}
+
+#[test]
+fn a_reload_changes_nothing_that_follows_it() {
+    let presses = [Intent::KillLeader, Intent::OpenTab(Tab::Queue), Intent::Escape, Intent::GoHome];
+    let mut choices = Vec::from(presses.map(Step::Press));
+    choices.extend([Step::Back, Step::Back, Step::Forward, Step::Reload, Step::Reload]);
+    for (seed, scene) in seeds(Scene::ALL.len() as u32).zip(Scene::ALL.into_iter().cycle()) {
+        let mut random = stream(seed, "reloads");
+        let mut steps: Vec<Step> = (0..12).map(|_| choices.choose(&mut random).unwrap().clone()).collect();
+        steps.insert(4, Step::Card(scene));
+        steps.insert(10, Step::Card(scene));
+        let [with, without] =
+            [true, false].map(|reloads| in_new_tab(START, |app| follow(app, &steps, reloads)));
+        assert_eq!(with, without, "{steps:?}");
+    }
+}
+
+#[test]
+fn back_after_a_reload_undoes_nothing() {
+    in_new_tab(START, |app| {
+        let digest = app.press(Intent::OpenTab(Tab::Queue)).press(Intent::KillNode).digest();
+        after_reload(app, |reloaded| {
+            assert!(reloaded.go(true));
+            assert_eq!((reloaded.page().details(), reloaded.digest()), (None, digest));
+        });
+    });
+}
+
+#[test]
+fn a_reload_keeps_the_time_of_a_run_that_was_only_watched() {
+    in_new_tab("", |app| {
+        (0..50).for_each(|_| app.frame());
+        let time = app.simulation().world().now();
+        assert!(after_reload(app, |reloaded| reloaded.simulation().world().now()) >= time);
+    });
+}
+
+#[test]
+fn a_card_opens_the_same_run_whichever_scene_came_before() {
+    let open = |app: &mut TestApp, scene| {
+        app.press(Intent::ShowPage(Some(FullPage::Scenes))).press(Intent::OpenScene(scene));
+        let world = app.simulation().world();
+        (app.page().scene(), world.fleet().nodes().len(), world.seed())
+    };
+    let scenes = Scene::ALL.into_iter();
+    let expected: Vec<_> = scenes.clone().map(|scene| in_new_tab(START, |app| open(app, scene))).collect();
+    in_new_tab(START, |app| {
+        stall_workers();
+        for (scene, expected) in scenes.zip(expected) {
+            open(app, Scene::Forecast);
+            assert_eq!(open(app, scene), expected);
+        }
+    });
+}
+
+#[test]
+fn back_closes_the_dialogs_of_the_shell_one_by_one_and_then_leaves() {
+    in_new_tab(START, |app| {
+        for count in [1, 2] {
+            app.browser.contents().open_dialogs = count;
+            app.settle();
+        }
+        for count in [1, 0] {
+            assert!(app.go(true));
+            assert_eq!(app.browser.contents().open_dialogs, count);
+        }
+        assert!(!app.go(true));
+    });
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Write a scheduler with its worker, links and labs.
 
-use switchyard_controls::intent::{Intent, LabIntent, ScriptIntent};
+use switchyard_controls::intent::{FleetChoice, ImportIntent, Intent, LabIntent, ScriptIntent, Tab};
 use switchyard_controls::location::Tool;
 
 use super::TestApp;
@@ -65,4 +65,24 @@ fn a_script_keeps_the_clock_and_survives_running_again() {
     app.act([Intent::RunAgain { seed: 3, backfill: false }]);
     let policy = switchyard_actions::policy::policy_asked(app.simulation().world());
     assert_eq!((policy.script().unwrap().text(), policy.has_backfill()), (SHORTEST, false));
+}
+
+#[test]
+fn while_files_are_open_a_script_is_only_shared_by_choice() {
+    let mut app = TestApp::paused();
+    let jobs = "submit,runtime,nodes,gpus,user\n0,600,1,8,zelda\n5,600,1,8,quentin\n";
+    crate::driver::offer_file("own.csv", jobs.into());
+    app.settle();
+    app.press(Intent::Import(ImportIntent::Run(FleetChoice::Derived))).press(Intent::OpenTab(Tab::Script));
+    let script = "fn priority(job) { #{ zelda: 1 }[job.user] ?? 0 }";
+    run(&mut app, script);
+    app.run_until(|state| state["policy"].as_str().is_some_and(|name| name.contains("script")));
+    let shared = share(&mut app);
+    app.browser.fire_timeouts();
+    let scripts = |link: &str| switchyard_link::Link::read(link).unwrap().without_scripts().1;
+    let contents = app.browser.contents();
+    assert_eq!([scripts(&shared), scripts(&contents.address)], [[""; 0]; 2]);
+    let withheld = &contents.share_options["withheld"];
+    assert_eq!(withheld["names"], serde_json::json!(["zelda"]));
+    assert_eq!(scripts(withheld["fragment"].as_str().unwrap()), [script]);
 }

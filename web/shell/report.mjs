@@ -18,7 +18,7 @@ export function composeReport(kind, details) {
   return lines.filter((line) => line !== '').join('\n');
 }
 
-function version() {
+export function version() {
   return document.querySelector('meta[name="version"]')?.getAttribute('content');
 }
 

@@ -5,8 +5,10 @@ import { make } from './make.mjs';
 import { publicAddressField } from './public-address.mjs';
 import { embedPanel } from './share/embed.mjs';
 import { linkPanel } from './share/link.mjs';
+import { scriptChoice } from './share/scripts.mjs';
 
 const TITLE = 'Share or export';
+const WITH_SCRIPT = 'The link contains your script as it is shown above, and your other changes. For your files, it only has checksums.';
 
 /**
  * @typedef {object} Options
@@ -15,6 +17,7 @@ const TITLE = 'Share or export';
  * @property {boolean} [canHandOut] whether the scene can become an exercise
  * @property {string | null} [standaloneScene] the scene's name, if it has no cluster for a hero or a figure to show
  * @property {'needed' | 'included' | null} [ownFiles] whether the link asks for the visitor's files, or contains one
+ * @property {import('./share/scripts.mjs').Withheld | null} [withheld]
  * @property {string | null} [caption] the headline for this moment of the run, outside labs and incidents
  */
 
@@ -26,22 +29,28 @@ const TITLE = 'Share or export';
  */
 export function share(fragment, about, report, options = '{}') {
   /** @type {Options} */
-  const { opensEmbed, canExport, canHandOut, ...run } = JSON.parse(options);
+  const { opensEmbed, canExport, canHandOut, withheld, ...run } = JSON.parse(options);
   document.getElementById('share')?.remove();
-  const link = linkPanel(fragment, about, report);
+  let link = linkPanel(fragment, about, report);
+  let chosen = fragment;
   /** Made on demand, because its preview downloads and runs a second simulation. @type {typeof link | undefined} */
   let embed;
   let isEmbed = Boolean(opensEmbed && fragment);
   const body = make('div', {});
   const [linkTab, embedTab] = ['Link', 'Embed'].map((name, index) => make('button', { onclick() { isEmbed = index === 1; show(); } }, name));
   function show() {
-    if (isEmbed) embed ??= embedPanel(fragment, about, run);
+    if (isEmbed) embed ??= embedPanel(chosen, about, run);
     const panel = (isEmbed && embed) || link;
     [linkTab.ariaPressed, embedTab.ariaPressed] = [String(!isEmbed), String(isEmbed)];
     if (body.firstChild !== panel.element) body.replaceChildren(panel.element, fragment && publicAddressField(panel.update, isEmbed ? 'embed' : 'link'));
     panel.update();
   }
   show();
+  const scripts = withheld && scriptChoice(withheld, (whole) => {
+    chosen = whole ?? fragment;
+    [link, embed] = [linkPanel(chosen, whole ? WITH_SCRIPT : about, report), undefined];
+    show();
+  });
 
   /** @param {object} intent */
   function continueWith(intent) {
@@ -55,15 +64,9 @@ export function share(fragment, about, report, options = '{}') {
   }
   const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: () => dialog.close() });
   const tabs = make('div', { className: 'segments tabs' }, linkTab, fragment && embedTab, exportTab);
-  const card = make('div', { className: 'card' }, make('h1', {}, TITLE), tabs, body, close);
+  const card = make('div', { className: 'card' }, make('h1', {}, TITLE), tabs, scripts ?? '', body, close);
   const dialog = make('dialog', { id: 'share', ariaLabel: TITLE }, card);
-  // After Back or Forward, its link would no longer match the page.
-  const dismiss = () => dialog.close();
-  addEventListener('popstate', dismiss);
-  dialog.onclose = () => {
-    removeEventListener('popstate', dismiss);
-    dialog.remove();
-  };
+  dialog.onclose = () => dialog.remove();
   dialog.onpointerdown = (event) => { if (event.target === dialog) dialog.close(); };
   // The app listens on the document, and would take the clipboard for its own fields.
   dialog.oncopy = dialog.oncut = dialog.onpaste = (event) => event.stopPropagation();

@@ -1,9 +1,14 @@
 //! Remembers where the visitor has been, for Back and Forward, the logo and the scenes' cards.
 //!
 //! A run that was left is kept only as its link, so it takes no memory, and is computed again on the way back. Those links
-//! never reach the browser, so they also work for private files.
+//! never reach the address bar, so they also work for private files.
+
+pub(crate) mod reload;
+
+use std::cell::RefCell;
 
 use bevy::prelude::*;
+use serde::{Deserialize, Serialize};
 use switchyard_actions::camera::Camera;
 use switchyard_cluster3d::camera::Orbit;
 use switchyard_controls::location::{
@@ -11,7 +16,6 @@ use switchyard_controls::location::{
 };
 use switchyard_controls::scenes::Scene;
 use switchyard_engine::what_if::Question;
-use switchyard_link::Writer;
 use switchyard_view::present::DEMONSTRATIONS;
 
 use super::link::Updating;
@@ -21,29 +25,35 @@ use crate::driver::{Simulation, StartRun};
 use crate::features::compare::Comparison;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
-use crate::platform::browser::{Browser, Command, Saved};
-use crate::state::link::{Arrival, COVERED_RUN_KEY, Opener, Request, RunLink, address, shown};
+use crate::platform::browser::{Browser, Command};
+use crate::state::link::{Arrival, Opener, Request, RunLink, address, shown};
 use crate::state::page::Page;
 
 const _: () = assert!(Presentation::DEMONSTRATIONS == DEMONSTRATIONS.len());
 
-/// The name under which the tab keeps the first screen's run.
-const HOME_KEY: &str = "home";
+thread_local! {
+    /// It isn't a resource, because the browser asks for it between frames, when the page is left.
+    static HISTORY: RefCell<History> = RefCell::default();
+}
 
 /// An entry of the browser's history, which stores its index.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 struct Entry {
     location: Location,
+    /// The number of open dialogs. Each gets an entry, so that Back closes it.
+    dialogs: usize,
     /// The camera's pose, if the visitor had zoomed in by hand.
+    #[serde(skip)]
     camera: Option<Camera>,
     /// The question in the open form, which its run's link leaves out.
+    #[serde(skip)]
     question: Option<Question>,
     visit: usize,
     previous: Option<usize>,
 }
 
-#[derive(Resource, Default)]
-pub(crate) struct History {
+#[derive(Default)]
+struct History {
     entries: Vec<Entry>,
     /// The index of the browser's current entry. There is none until the first link has opened.
     current: Option<usize>,
@@ -57,24 +67,58 @@ pub(crate) struct History {
     scenes: Vec<(Scene, usize)>,
 }
 
+/// What Back or Forward has to do at an entry.
+pub(super) enum Revisit {
+    Open(Box<Request>),
+    /// It only differs from the entry that was left by a dialog. The shell closes its own ones.
+    CloseDialog {
+        is_apps: bool,
+    },
+    /// The visitor would see no change.
+    Skip {
+        is_back: bool,
+    },
+}
+
+pub(super) fn is_at_home() -> bool {
+    HISTORY.with_borrow(|history| history.visit.is_none_or(|(visit, _)| history.home == Some(visit)))
+}
+
+/// `from_address` is the link in the entry's address.
+pub(super) fn revisit(index: usize, from_address: Request, at: &Location) -> Revisit {
+    HISTORY.with_borrow_mut(|history| history.revisit(index, from_address, at))
+}
+
 impl History {
-    pub(super) fn is_at_home(&self) -> bool {
-        self.visit.is_none_or(|(visit, _)| self.home == Some(visit))
+    /// The latest link of an entry's run. A demonstration has none, since its address has the moment before it.
+    fn run_of(&self, entry: &Entry) -> Option<RunLink> {
+        let is_demonstration = matches!(entry.location.presentation(), Some(Presentation::Demonstration(_)));
+        self.visits[entry.visit].clone().filter(|_| !is_demonstration)
     }
 
-    /// The way back to an entry. `from_address` is the link in its address. Returns `None` if the visitor would see no change.
-    pub(super) fn revisit(&mut self, index: usize, from_address: Request, at: &Location) -> Option<Request> {
-        let Some(entry) = self.entries.get(index) else { return Some(from_address) };
+    fn is_visiting(&self, visit: Option<usize>) -> bool {
+        self.visit.is_some_and(|(current, _)| Some(current) == visit)
+    }
+
+    /// The request that continues a visit.
+    fn resume(&self, visit: Option<usize>) -> Option<Request> {
+        let mut request = Request::of_run(self.visits[visit?].clone()?);
+        request.arrival.visit = visit;
+        Some(request)
+    }
+
+    fn revisit(&mut self, index: usize, from_address: Request, at: &Location) -> Revisit {
+        let Some(entry) = self.entries.get(index) else { return Revisit::Open(Box::new(from_address)) };
         let is_same_run =
             self.visit.is_some_and(|(visit, _)| visit == entry.visit) && entry.location.place() == at.place();
         if is_same_run && entry.location.is_same_level(at) {
-            self.current = Some(index);
-            return None;
+            let left = self.current.replace(index);
+            return match left.is_some_and(|left| entry.dialogs < self.entries[left].dialogs) {
+                true => Revisit::CloseDialog { is_apps: entry.dialogs == 0 },
+                false => Revisit::Skip { is_back: Some(index) < left },
+            };
         }
-        // A demonstration's address has the moment before it.
-        let is_demonstration = matches!(entry.location.presentation(), Some(Presentation::Demonstration(_)));
-        let remembered = self.visits[entry.visit].clone().filter(|_| !is_demonstration);
-        let mut request = match remembered {
+        let mut request = match self.run_of(entry) {
             _ if is_same_run || entry.location.page().is_some() => from_address.keeping_run(),
             Some(run) => Request::of_run(run),
             None => from_address,
@@ -85,22 +129,26 @@ impl History {
             (request.arrival.visit, request.question) = (Some(entry.visit), entry.question.clone());
         }
         (request.arrival.has_entry, request.arrival.entry) = (true, Some(index));
-        Some(request)
-    }
-
-    pub(super) fn is_before_current(&self, index: usize) -> bool {
-        Some(index) < self.current
+        Revisit::Open(Box::new(request))
     }
 
     /// Records the location. Returns whether the browser needs a new entry for it.
-    fn record(&mut self, location: &Location, camera: Camera, run_id: u64, arrival: &Arrival) -> bool {
+    fn record(
+        &mut self,
+        &(ref location, run_id, dialogs): &Shown,
+        camera: Camera,
+        arrival: &Arrival,
+    ) -> bool {
         let before = self.current.map(|index| &self.entries[index]);
         let has_moved =
             before.is_none_or(|before| history_change(&before.location, location) == HistoryChange::Push);
         // Going up leaves an entry that looks like the one before it, and the next move takes its place.
         let is_spare = before.is_some_and(|before| {
             let previous = before.previous.map(|index| &self.entries[index]);
-            previous.is_some_and(|it| it.visit == before.visit && it.location.is_same_level(&before.location))
+            previous.is_some_and(|it| {
+                let is_same = it.visit == before.visit && it.location.is_same_level(&before.location);
+                is_same && (has_moved || it.dialogs == before.dialogs)
+            })
         });
         // A lab begins a few frames before its own run does.
         let is_same_lesson =
@@ -121,10 +169,12 @@ impl History {
             self.scenes.retain(|(other, _)| *other != scene);
             self.scenes.push((scene, visit));
         }
-        let is_new = if arrival.has_entry { arrival.entry.is_none() } else { has_moved && !is_spare };
+        let needs_entry = has_moved || before.is_some_and(|before| dialogs > before.dialogs);
+        let is_new = if arrival.has_entry { arrival.entry.is_none() } else { needs_entry && !is_spare };
         let camera = (location.zoom() == Some(Zoom::Free)).then_some(camera);
         let question = location.has_builder().then(shown::form_question).flatten();
-        let entry = Entry { location: location.clone(), camera, question, visit, previous: self.current };
+        let entry =
+            Entry { location: location.clone(), dialogs, camera, question, visit, previous: self.current };
         if let Some(index) = arrival.entry.or(self.current).filter(|_| !is_new) {
             self.entries[index] = Entry { previous: self.entries[index].previous, ..entry };
             self.current = Some(index);
@@ -136,7 +186,6 @@ impl History {
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.insert_resource(History::default());
     app.add_systems(
         Update,
         update.in_set(AppSystems::Publish).before(Updating).run_if(not(resource_exists::<Capture>)),
@@ -145,18 +194,13 @@ pub(super) fn plugin(app: &mut App) {
 
 /// With `resumes`, the scene is as the visitor left it, if they have been there. Otherwise it starts over.
 pub(super) fn open_scene(world: &mut World, scene: Scene, resumes: bool) {
-    let history = world.resource::<History>();
-    let is_left = |visit: &usize| resumes && history.visit.is_none_or(|(current, _)| current != *visit);
-    if resumes && scene == Scene::HOME && history.home.as_ref().is_none_or(is_left) {
+    if resumes && scene == Scene::HOME && !HISTORY.with_borrow(|history| history.is_visiting(history.home)) {
         return go_home(world);
     }
-    let visit =
-        history.scenes.iter().find(|(other, _)| *other == scene).map(|(_, visit)| *visit).filter(is_left);
-    // The visitor's files may have been replaced since.
-    let run = visit.and_then(|visit| history.visits[visit].clone()).filter(|run| !run.is_private);
-    let resumed = run.map(Request::of_run).map(|mut request| {
-        request.arrival.visit = visit;
-        request
+    let resumed = HISTORY.with_borrow(|history| {
+        let visit = history.scenes.iter().find(|(other, _)| *other == scene).map(|(_, visit)| *visit);
+        // The visitor's files may have been replaced since.
+        history.resume(visit.filter(|_| resumes && !history.is_visiting(visit))).filter(|run| !run.is_private)
     });
     match resumed.map_or_else(|| Request::read(&scene.link()), Ok) {
         Ok(request) => world.non_send_mut::<Opener>().start(request),
@@ -165,20 +209,16 @@ pub(super) fn open_scene(world: &mut World, scene: Scene, resumes: bool) {
 }
 
 pub(super) fn go_home(world: &mut World) {
-    let history = world.resource::<History>();
-    let run = history.home.and_then(|visit| history.visits[visit].clone());
-    let visit = history.home.filter(|_| run.is_some());
-    let before_reload = || {
-        let saved = world.resource::<Browser>().saved_place(Saved::Tab, HOME_KEY);
-        Request::read(&saved).ok().filter(|_| !saved.is_empty())
-    };
-    let first = || Request::read(&Scene::HOME.link()).ok();
-    let Some(mut request) = run.map(Request::of_run).or_else(before_reload).or_else(first) else {
+    let resumed = HISTORY.with_borrow(|history| history.resume(history.home));
+    let Some(mut request) = resumed.or_else(|| Request::read(&Scene::HOME.link()).ok()) else {
         return debug_assert!(false, "the first scene has no valid link");
     };
-    (request.returns_to, request.arrival.visit) = (Some((Location::home(), None)), visit);
+    request.returns_to = Some((Location::home(), None));
     world.non_send_mut::<Opener>().start(request);
 }
+
+/// The location, the ID of its run, and the number of open dialogs.
+type Shown = (Location, u64, usize);
 
 /// This runs before the current link is updated, so that link still describes the place that is being left.
 fn update(
@@ -189,16 +229,18 @@ fn update(
         Res<Comparison>,
         Res<Messages<StartRun>>,
     ),
-    (mut history, mut opener): (ResMut<History>, NonSendMut<Opener>),
-    mut told: Local<Option<(Location, u64)>>,
+    mut opener: NonSendMut<Opener>,
+    mut told: Local<Option<Shown>>,
 ) {
-    if let Some((visit, run_id)) = history.visit
-        // A workspace pauses the run, which shouldn't still be paused when the logo leads back to it.
-        && let Some(run) = shown().filter(|run| run.run_id == run_id)
-        && (history.visits[visit].is_none() || told.as_ref().is_none_or(|(at, _)| at.workspace().is_none()))
-    {
-        history.visits[visit] = Some(run);
-    }
+    HISTORY.with_borrow_mut(|history| {
+        if let Some((visit, run_id)) = history.visit
+            // A workspace pauses the run, which shouldn't still be paused when the logo leads back to it.
+            && let Some(run) = shown().filter(|run| run.run_id == run_id)
+            && (history.visits[visit].is_none() || told.as_ref().is_none_or(|(at, ..)| at.workspace().is_none()))
+        {
+            history.visits[visit] = Some(run);
+        }
+    });
     // What is shown while the next run or demonstration is on its way isn't a place to return to.
     let is_on_the_way = opener.is_opening()
         || !starts.is_empty()
@@ -208,35 +250,28 @@ fn update(
     if is_on_the_way {
         return;
     }
-    let (arrival, now) = (opener.take_arrival(), Some((Location::clone(&page), simulation.run_id)));
-    let (has_arrived, entry_before) = (arrival.is_some(), history.current);
+    let dialogs = usize::from(page.has_dialog()) + browser.open_dialogs();
+    let (arrival, now) = (opener.take_arrival(), (Location::clone(&page), simulation.run_id, dialogs));
+    let has_arrived = arrival.is_some();
     let arrival = arrival.unwrap_or_default();
-    let adds_entry = history.record(&page, orbit.for_link(), simulation.run_id, &arrival);
-    if !has_arrived && *told == now {
+    let (entry_before, adds_entry, entry) = HISTORY.with_borrow_mut(|history| {
+        (history.current, history.record(&now, orbit.for_link(), &arrival), history.current)
+    });
+    if !has_arrived && told.as_ref() == Some(&now) {
         return;
     }
-    let save = |name, visit: Option<usize>| {
-        let run = visit.and_then(|visit| history.visits[visit].as_ref()).filter(|run| !run.is_private);
-        let text = run.and_then(|run| Writer::default().write(&run.link).ok()).unwrap_or_default();
-        browser.run(Command::SavePlace { kind: Saved::Tab, name, text: &text });
-    };
-    if let Some((before, _)) = &*told {
-        if !page.is_home() && before.is_home() {
-            save(HOME_KEY, history.home);
-        }
-        if page.page().is_some() != before.page().is_some() {
-            save(COVERED_RUN_KEY, page.page().and(history.visit).map(|(visit, _)| visit));
-        }
-    }
-    let has_changed_screen =
-        std::mem::replace(&mut *told, now).is_some_and(|(at, _)| !at.is_same_level(&page));
-    if adds_entry {
+    let before = told.replace(now);
+    let has_changed_screen = before.as_ref().is_some_and(|(at, ..)| !at.is_same_level(&page));
+    let is_for_dialog = adds_entry && !has_arrived && !has_changed_screen;
+    if adds_entry && !is_for_dialog {
         address::save(&browser);
     }
-    if history.current != entry_before {
-        browser.run(Command::SetEntry(history.current.unwrap_or_default()));
+    if entry != entry_before {
+        browser.run(Command::SetEntry(entry.unwrap_or_default()));
     }
-    address::move_to(&browser, &page, arrival.text, adds_entry, has_arrived || has_changed_screen);
+    // A dialog's entry repeats the address, which may be a demonstration's or that of a link that is still untouched.
+    let given = arrival.text.or_else(|| is_for_dialog.then(|| browser.link_in_address()));
+    address::move_to(&browser, &page, given, adds_entry, has_arrived || has_changed_screen);
     // Browsers store and sync titles too, so that of a dropped lab stays out.
     let is_dropped =
         labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked.origin.base);

@@ -14,7 +14,7 @@ use crate::features::cluster_builder::Planning;
 use crate::features::compare::Comparison;
 use crate::features::forecast::Forecast;
 use crate::features::labs::Labs;
-use crate::platform::browser::{Browser, Command};
+use crate::platform::browser::Browser;
 use crate::state::extras::StateExtras;
 use crate::state::link::{Opener, RunLink, address, shown};
 use crate::state::messages::Interacted;
@@ -45,6 +45,7 @@ pub(super) fn update(
     extras.set("opening", || is_opening.into());
     let mut touched = interactions.read().count() > 0;
     let share_tab = share_requests.read().last().copied();
+    shown::set_open_files(simulation.imports.import.has_own_files());
     if simulation.is_placeholder || page.is_in_replay() {
         return;
     }
@@ -112,20 +113,15 @@ pub(super) fn update(
         // A link has the selection, but not a notice that may be covering the story.
         let caption =
             if captions.shown().topic == Topic::Selection { captions.shown() } else { captions.story() };
-        let options = &serde_json::json!({
+        let options = serde_json::json!({
             "opensEmbed": tab == Share::Embed,
             "canExport": true,
             "canHandOut": scene.and_then(|scene| scene.session.as_ref()?.exercise()).is_some(),
             "standaloneScene": scene.filter(|scene| scene.covers_cluster()).map(|scene| scene.id.title()),
             "ownFiles": origin.and_then(|origin| shown::own_files(origin, contains_own_file)),
             "caption": (!page.is_in_lesson()).then_some(&caption.title),
-        })
-        .to_string();
-        let report = &report(origin, time.world());
-        let about = origin.map_or("", Origin::about);
-        match shown::for_sharing(&browser) {
-            Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report, options }),
-            Err(why) => browser.run(Command::Share { fragment: "", about: &why, report, options }),
-        }
+        });
+        let (link, about) = (shown::for_sharing(&browser), origin.map_or("", Origin::about));
+        shown::share(&browser, link.as_ref(), about, &report(origin, time.world()), options);
     }
 }

@@ -8,14 +8,15 @@ mod pending;
 use std::cell::RefCell;
 
 use bevy::prelude::*;
+use switchyard_controls::location::Navigate;
 
-use super::History;
+use super::history::{self, Revisit};
 use crate::app::{AppSystems, BeforeSimulate};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::frames::request_frames;
 use crate::state::link::{Opener, Request, address, fragment};
 use crate::state::modes::LinkState;
-use crate::state::page::Page;
+use crate::state::page::{Navigator, Page};
 
 thread_local! {
     /// The link that a script or the browser has asked for since the last frame, and its history entry if that is known.
@@ -34,6 +35,8 @@ pub(crate) enum Share {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    let browser = app.world().resource::<Browser>().clone();
+    app.insert_non_send(Opener::at_start(&browser, history::reload::restore(&browser)));
     app.add_message::<Share>().init_non_send::<open::Progress>();
     app.add_systems(PreUpdate, receive);
     let opening = (open::begin, open::work.run_if(in_state(LinkState::Opening))).chain();
@@ -44,26 +47,27 @@ pub(crate) fn plugin(app: &mut App) {
 
 fn receive(
     mut opener: NonSendMut<Opener>,
-    mut history: ResMut<History>,
     (page, browser): (Res<Page>, Res<Browser>),
+    mut commands: Commands,
 ) {
-    match INBOX.take() {
-        None => {}
-        Some((request, None)) => opener.start(request),
-        Some((request, Some(entry))) => {
-            let is_back = history.is_before_current(entry);
-            if let Some(request) = history.revisit(entry, request, &page) {
-                opener.start(request);
-            } else if opener.is_opening() {
-                // The visitor has changed their mind while another entry was loading.
-                browser.run(Command::SetEntry(entry));
-                opener.cancel();
-            } else {
-                browser.run(Command::SetEntry(entry));
-                address::restore(&browser);
-                browser.run(Command::SkipEntry { is_back });
-            }
+    let Some((request, entry)) = INBOX.take() else { return };
+    let Some(entry) = entry else { return opener.start(request) };
+    let revisit = history::revisit(entry, request, &page);
+    if let Revisit::Open(request) = revisit {
+        return opener.start(*request);
+    }
+    browser.run(Command::SetEntry(entry));
+    if opener.is_opening() {
+        // The visitor has changed their mind while another entry was loading.
+        return opener.cancel();
+    }
+    address::refresh(&browser);
+    match revisit {
+        Revisit::CloseDialog { is_apps: true } => {
+            commands.navigate(Navigate::Swap(Box::new(page.without_dialogs())));
         }
+        Revisit::Skip { is_back } => browser.run(Command::SkipEntry { is_back }),
+        _ => {}
     }
 }
 
@@ -94,7 +98,13 @@ pub fn switchyard_navigate(fragment: &str) -> Option<String> {
     request(fragment, true, None)
 }
 
-/// The same after Back or Forward, to an entry that was made since the page loaded.
+/// A dialog of the shell has opened or closed, which the history has to record.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
+pub fn switchyard_dialogs_changed() {
+    request_frames();
+}
+
+/// Like [`switchyard_navigate`], after Back or Forward, to an entry that the history knows.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_revisit(fragment: &str, entry: usize) -> Option<String> {
     request(fragment, true, Some(entry))

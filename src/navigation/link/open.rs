@@ -19,9 +19,12 @@ use crate::features::script::Scripting;
 use crate::navigation;
 use crate::platform::browser::{Browser, Command};
 use crate::state::link::{Arrival, Opener, OpenerState, Request, address, refusal};
+use crate::state::messages::Notice;
 use crate::state::modes::{LinkState, SwitchState};
 use crate::state::page::{Navigator, Page};
 use crate::state::redraw::RedrawState;
+
+const OMITS_SCRIPT: &str = "This link leaves out the sender's script, so this run differs from theirs.";
 
 /// The resources that opening a link changes.
 #[derive(SystemParam)]
@@ -43,7 +46,7 @@ impl LinkTargets<'_, '_> {
             return debug_assert!(false, "a link is ready without a run");
         };
         // A lab has filled in the display.
-        let Link { display, compared, what_if, forecast, draft, .. } = opening.link.clone();
+        let Link { display, compared, what_if, forecast, draft, omits_script, .. } = opening.link.clone();
         let session = self.simulation.take_link(opening);
         self.simulation.has_dropped_demand |= request.has_dropped_demand;
         self.simulation.scene_builder.color_by(display.colors.unwrap_or(Display::COLORS));
@@ -57,6 +60,9 @@ impl LinkTargets<'_, '_> {
             self.scripting.state.take_draft(draft);
             // Otherwise a reload would put the link's text over later edits.
             address::mark_stale();
+        }
+        if omits_script {
+            self.commands.write_message(Notice(OMITS_SCRIPT.to_owned()));
         }
         let has_builder = what_if.is_some();
         self.planning.take_link(what_if.or_else(|| request.question.clone()));

@@ -69,6 +69,10 @@ pub(crate) trait Platform: Send + Sync {
     /// The link that the page starts with, or an empty string.
     fn first_link(&self) -> String;
     fn link_in_address(&self) -> String;
+    /// After a reload, the number of the current history entry and the saved history, as a JSON array.
+    fn saved_history(&self) -> String;
+    /// The number of the shell's own dialogs that are open.
+    fn open_dialogs(&self) -> usize;
     /// The link that the author of an embedded figure gave it.
     fn figure_start(&self) -> Option<String>;
     /// Shows the card of a link that is being opened. Returns the button pressed since the last call, or an empty string.
@@ -202,6 +206,7 @@ pub(crate) enum Command<'a> {
         name: &'a str,
         text: &'a str,
     },
+    /// Asks first, and then shows Learn again.
     ResetProgress,
     OpenAssignDialog,
     OpenRecorder,

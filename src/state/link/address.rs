@@ -36,7 +36,7 @@ impl Overlay {
         match (self.page, self.presentation) {
             (Some(page), _) => page.link().to_owned(),
             (None, Some(presentation)) => {
-                format!("{}&present={}", if run.is_empty() { "v=1" } else { &run }, presentation.name())
+                format!("{}&present={}", if run.is_empty() { "v=2" } else { &run }, presentation.name())
             }
             (None, None) => run,
         }
@@ -67,6 +67,12 @@ pub(crate) fn mark_stale() {
 pub(crate) fn restore(browser: &Browser) {
     mark_stale();
     write(browser);
+}
+
+/// Updates the address of an entry that Back or Forward has led to, without changing what is shown.
+pub(crate) fn refresh(browser: &Browser) {
+    mark_stale();
+    save(browser);
 }
 
 /// Brings the current history entry up to date before it is left, so that Back returns to this moment.

@@ -5,6 +5,6 @@ mod opener;
 mod request;
 pub(crate) mod shown;
 
-pub(crate) use opener::{COVERED_RUN_KEY, Opener, OpenerState};
+pub(crate) use opener::{Opener, OpenerState};
 pub(crate) use request::{Arrival, Request, refusal};
 pub(crate) use shown::{RunLink, fragment, has_own_files, plan_link, share_plan, share_round, shown};

@@ -5,10 +5,7 @@ use switchyard_link::Link;
 use switchyard_view::host::Refusal;
 
 use super::{Arrival, Request, RunLink, shown};
-use crate::platform::browser::{Browser, Command, Saved};
-
-/// The name under which the tab keeps the run behind a page such as Scenes, whose address leaves it out.
-pub(crate) const COVERED_RUN_KEY: &str = "covered";
+use crate::platform::browser::{Browser, Command};
 
 #[derive(Default)]
 pub(crate) enum OpenerState {
@@ -33,8 +30,9 @@ pub(crate) struct Opener {
 }
 
 impl Opener {
-    /// An opener that is working on the link with which the page starts, if there is a valid one.
-    pub(crate) fn at_start(browser: &Browser) -> Opener {
+    /// An opener that is working on the link with which the page starts, if there is a valid one. After a reload,
+    /// `resumed` is newer than the address.
+    pub(crate) fn at_start(browser: &Browser, resumed: Option<Request>) -> Opener {
         let mut opener = Opener {
             browser: browser.clone(),
             state: OpenerState::Idle,
@@ -43,35 +41,23 @@ impl Opener {
             failure: None,
             linked: default(),
         };
-        let fragment = browser.first_link();
-        if !fragment.is_empty()
-            && let Err(problem) = opener.open(&fragment)
-        {
-            opener.fail(problem);
-        }
-        if let OpenerState::Requested(request) = &mut opener.state
-            && request.keeps_run
-            && let Some(saved) =
-                Some(browser.saved_place(Saved::Tab, COVERED_RUN_KEY)).filter(|saved| !saved.is_empty())
-            && let Ok(run) = Link::read_for_page(&saved)
-        {
-            (*request.link, request.keeps_run) = (Link { page: request.link.page, ..run }, false);
+        let (fragment, in_address) = (browser.first_link(), browser.link_in_address());
+        // The first link only differs from the address after a crash, and is then the one to open.
+        match resumed.filter(|_| fragment == in_address) {
+            Some(request) => opener.start(request),
+            None if fragment.is_empty() => {}
+            None => opener.open(&fragment).unwrap_or_else(|problem| opener.fail(problem)),
         }
         if let OpenerState::Requested(request) = &mut opener.state
             && !request.keeps_run
         {
             opener.holds_first_picture = true;
-            // The link only restores a visitor's file after a crash.
-            if has_new_file(&request.link, &Link::read(&browser.link_in_address()).unwrap_or_default()) {
+            let has_own_file = fragment != in_address
+                && has_new_file(&request.link, &Link::read(&in_address).unwrap_or_default());
+            if has_own_file {
                 (request.arrival.text, request.is_private) = (None, true);
             }
-            shown::set(Some(RunLink {
-                link: Link::clone(&request.link),
-                run_id: 0,
-                has_dropped_demand: false,
-                contains_own_file: request.is_private,
-                is_private: request.is_private,
-            }));
+            shown::set(Some(RunLink::of(Link::clone(&request.link), has_own_file)));
         }
         opener
     }

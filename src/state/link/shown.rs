@@ -1,6 +1,7 @@
 //! The link to what is shown. It is only turned into text on demand.
 
 use bevy::prelude::*;
+use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
@@ -26,6 +27,14 @@ pub(crate) struct RunLink {
     pub(crate) is_private: bool,
 }
 
+impl RunLink {
+    /// The link to a run that hasn't been on the page since it loaded.
+    pub(crate) fn of(link: Link, contains_own_file: bool) -> RunLink {
+        let is_private = contains_own_file || link.origin.base.needs_files();
+        RunLink { link, run_id: 0, has_dropped_demand: false, contains_own_file, is_private }
+    }
+}
+
 thread_local! {
     /// The link to the open form, which takes the run's place in the address.
     static FORM: RefCell<Option<Link>> = const { RefCell::new(None) };
@@ -34,6 +43,7 @@ thread_local! {
     /// The cached serialization of `SHOWN`.
     static TEXT: RefCell<Option<Result<String, String>>> = const { RefCell::new(None) };
     static PRIVATE: Cell<bool> = const { Cell::new(false) };
+    static OPEN_FILES: Cell<bool> = const { Cell::new(false) };
 }
 
 fn written() -> Result<String, String> {
@@ -45,11 +55,17 @@ fn write() -> Result<String, String> {
 }
 
 /// The link with the script editor's text, which the address leaves out.
-pub(crate) fn for_sharing(browser: &Browser) -> Result<String, String> {
-    write_link(&Link { draft: browser.script_draft(), ..shown().ok_or(FILES_GONE)?.link })
+pub(crate) fn for_sharing(browser: &Browser) -> Result<Link, String> {
+    Ok(Link { draft: browser.script_draft(), ..shown().ok_or(FILES_GONE)?.link })
+}
+
+/// Whether any of the visitor's files are open. A script may then have their names, whichever run it is for.
+pub(crate) fn has_open_files() -> bool {
+    OPEN_FILES.get()
 }
 
 fn write_link(link: &Link) -> Result<String, String> {
+    let link = if has_open_files() { &link.without_scripts().0 } else { link };
     WRITER.with_borrow_mut(|writer| writer.write(link)).map_err(|error| error.to_string())
 }
 
@@ -76,9 +92,7 @@ pub(crate) fn has_own_files() -> bool {
 
 /// The fragment for the address bar. Browsers store and sync URLs, so only Share puts a user's file in a link.
 pub(crate) fn for_address() -> String {
-    let link = shown()
-        .filter(|run| !run.contains_own_file)
-        .map(|run| FORM.with_borrow(Clone::clone).unwrap_or(run.link));
+    let link = shown().filter(|run| !run.contains_own_file).map(|run| form().unwrap_or(run.link));
     link.and_then(|link| write_link(&link).ok()).unwrap_or_default()
 }
 
@@ -94,16 +108,12 @@ pub(crate) fn share_plan(browser: &Browser, link: &Link, report: &str) {
         Some(_) => link.origin.about(),
         None => "The link opens this form with your settings and your question.",
     };
-    share(browser, link, about, report, files);
+    share(browser, Ok(link), about, report, json!({ "ownFiles": files }));
 }
 
 /// How a link relates to the visitor's files, for the options of the Share dialog.
 pub(crate) fn own_files(origin: &Origin, contains_own_file: bool) -> Option<&'static str> {
-    if origin.base.needs_files() && !origin.is_sample() {
-        Some("needed")
-    } else {
-        contains_own_file.then_some("included")
-    }
+    if origin.has_own_files() { Some("needed") } else { contains_own_file.then_some("included") }
 }
 
 /// Opens the Share dialog with a link to a lab's current round.
@@ -111,21 +121,33 @@ pub(crate) fn share_round(browser: &Browser, lab: &Base, session: &Session) {
     let origin = Origin { base: lab.clone(), seed: session.round_seed(), ..default() };
     let report = report(Some(&origin), session.world());
     let link = Link { origin, questions: true, step: Some(session.step_id().to_owned()), ..default() };
-    share(
-        browser,
-        &link,
-        "The link opens this round with the same jobs, but without your schedule.",
-        &report,
-        None,
-    );
+    let about = "The link opens this round with the same jobs, but without your schedule.";
+    share(browser, Ok(&link), about, &report, json!({}));
 }
 
-fn share(browser: &Browser, link: &Link, about: &str, report: &str, own_files: Option<&str>) {
-    let options = &serde_json::json!({ "ownFiles": own_files }).to_string();
-    match Writer::default().write(link) {
+/// Opens the Share dialog with a link, or with the reason that there is none.
+pub(crate) fn share(
+    browser: &Browser,
+    link: Result<&Link, &String>,
+    about: &str,
+    report: &str,
+    mut options: Value,
+) {
+    options["withheld"] = link.ok().and_then(withheld_scripts).into();
+    let options = &options.to_string();
+    match link.map_err(String::clone).and_then(write_link) {
         Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report, options }),
-        Err(why) => browser.run(Command::Share { fragment: "", about: &why.to_string(), report, options }),
+        Err(why) => browser.run(Command::Share { fragment: "", about: &why, report, options }),
     }
+}
+
+/// The scripts that a link leaves out, so that the dialog can show them before it offers the whole link.
+fn withheld_scripts(link: &Link) -> Option<Value> {
+    let scripts = Some(link.without_scripts().1).filter(|scripts| !scripts.is_empty())?;
+    let fragment = Writer::default().write_with_scripts(link).ok();
+    let names = link.origin.positions.names_in(&scripts.join("\n"));
+    (has_open_files() || link.origin.has_own_files())
+        .then(|| json!({ "scripts": scripts, "names": names, "fragment": fragment }))
 }
 
 pub(crate) fn set(run: Option<RunLink>) {
@@ -140,6 +162,10 @@ pub(crate) fn set_form(form: Option<Link>) {
     FORM.set(form);
 }
 
+pub(crate) fn form() -> Option<Link> {
+    FORM.with_borrow(Clone::clone)
+}
+
 /// The question in the open form.
 pub(crate) fn form_question() -> Option<Question> {
     FORM.with_borrow(|form| form.as_ref()?.what_if.clone())
@@ -147,4 +173,10 @@ pub(crate) fn form_question() -> Option<Question> {
 
 pub(crate) fn set_private(is_private: bool) {
     PRIVATE.set(is_private);
+}
+
+pub(crate) fn set_open_files(has_open_files: bool) {
+    if OPEN_FILES.replace(has_open_files) != has_open_files {
+        TEXT.take();
+    }
 }

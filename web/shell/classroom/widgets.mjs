@@ -64,8 +64,6 @@ export function confirmDialog(title, text, label, cancel, action, cancelLabel = 
   showDialog(title, make('p', {}, text), buttons(button(cancelLabel, cancel), button(label, action)));
 }
 
-addEventListener('popstate', () => [...document.querySelectorAll('dialog')].filter((dialog) => dialog.matches('.class-page')).at(-1)?.close());
-
 /**
  * Shows a page that covers the app, or replaces its contents. The browser's Back button closes the topmost one.
  * @param {{ id: string, title: string, subtitle: string, back: string, leave?: () => unknown }} page

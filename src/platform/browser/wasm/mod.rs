@@ -180,6 +180,14 @@ impl Platform for Shell {
         getrandom::u64().unwrap_or_default()
     }
 
+    fn saved_history(&self) -> String {
+        shell::saved_history()
+    }
+
+    fn open_dialogs(&self) -> usize {
+        shell::open_dialogs()
+    }
+
     fn first_link(&self) -> String {
         shell::first()
     }

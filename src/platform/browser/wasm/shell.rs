@@ -144,6 +144,10 @@ extern "C" {
     pub(super) fn set_address(fragment: &str);
     #[wasm_bindgen(js_name = pushAddress)]
     pub(super) fn push_address(fragment: &str);
+    #[wasm_bindgen(js_name = savedHistory)]
+    pub(super) fn saved_history() -> String;
+    #[wasm_bindgen(js_name = openDialogs)]
+    pub(super) fn open_dialogs() -> usize;
     #[wasm_bindgen(js_name = setEntry)]
     pub(super) fn set_entry(index: usize);
     #[wasm_bindgen(js_name = skipEntry)]

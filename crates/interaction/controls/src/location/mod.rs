@@ -16,6 +16,7 @@ mod transition;
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use switchyard_model::NodeId;
 
 pub use self::display::Display;
@@ -29,7 +30,7 @@ use crate::scenes::{Scene, SceneRun};
 use switchyard_actions::entry::EntryId;
 use switchyard_actions::thing::Thing;
 
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Location {
     place: Place,
     tool: Option<Tool>,
@@ -38,30 +39,31 @@ pub struct Location {
     focus: Focus,
     details: Details,
     slides: Option<Slides>,
+    #[serde(skip)]
     layers: Layers,
 }
 
 /// What the run belongs to. The visitor's own cluster has neither a scene nor a lesson.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
     pub scene: Option<Scene>,
     pub lesson: Option<Lesson>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lesson {
     pub kind: LessonKind,
     pub title: Arc<str>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LessonKind {
     Lab,
     Incident,
 }
 
 /// A scene that works on whichever run is open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Tool {
     Forecast,
     Script,
@@ -81,7 +83,7 @@ impl Tool {
 }
 
 /// A form that fills the page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Workspace {
     Build,
     /// The same form as `Build`, opened from the replay check.
@@ -99,7 +101,7 @@ impl Workspace {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum OpenedBy {
     Visitor,
     /// A dropped file, or a forecast that needs one. Scripts rely on the run to keep going behind the page.
@@ -107,7 +109,7 @@ enum OpenedBy {
 }
 
 /// What the visitor is looking at within the cluster.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Focus {
     /// While a node is open, this is the view that it was opened from.
     zoom: Option<Zoom>,
@@ -118,7 +120,7 @@ struct Focus {
 }
 
 /// What the camera has zoomed in on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Zoom {
     Thing(Thing),
     /// A pod of the data hall, counted from 0.
@@ -127,7 +129,7 @@ pub enum Zoom {
     Free,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Details {
     tab: Tab,
     /// This is `None` until the visitor decides, because a lab's link then leaves the choice to the lab.
@@ -136,13 +138,13 @@ struct Details {
     is_inspecting: bool,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 struct Slides {
     presentation: Presentation,
     is_blank: bool,
 }
 
-/// The dialogs, menus and tools that lie over the page. They aren't places, so Back doesn't bring them back.
+/// The dialogs, menus and tools that lie over the page. Back closes the dialogs and menus, and never brings them back.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Layers {
     pub export: bool,
@@ -294,6 +296,16 @@ impl Location {
 
     pub const fn layers(&self) -> &Layers {
         &self.layers
+    }
+
+    /// Whether a dialog or a menu is open.
+    pub fn has_dialog(&self) -> bool {
+        Layers { pen: None, ..self.layers } != Layers::default()
+    }
+
+    #[must_use]
+    pub fn without_dialogs(&self) -> Location {
+        Location { layers: Layers { pen: self.layers.pen, ..Layers::default() }, ..self.clone() }
     }
 
     /// Whether a layer, a page or a workspace is in front of the scene.

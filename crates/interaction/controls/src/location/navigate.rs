@@ -63,7 +63,7 @@ pub enum Navigate {
     Linked(Box<Display>),
     /// Returns to an earlier location in the same place.
     Restore(Box<Location>),
-    /// Replaces the location for the length of an export, and puts it back afterward.
+    /// Replaces the location without any effects, such as for the length of an export.
     Swap(Box<Location>),
     /// The camera has moved.
     Zoomed(Option<Zoom>),

@@ -3,7 +3,7 @@
 /// The demonstrations, in the order in which the presenter view offers them.
 const NAMES: [&str; 5] = ["election", "partition", "node-failure", "backfill", "quorums"];
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Presentation {
     Menu,
     Demonstration(usize),

@@ -145,8 +145,11 @@ impl Step<'_> {
     }
 
     fn open_scene(&mut self, scene: Scene) {
+        // The forecast's sample is that scene's own run, whereas the visitor has chosen to open any other files.
+        let is_on_files =
+            self.facts.has_own_files || !self.facts.source.is_snapshot() || scene == Scene::Forecast;
         let is_elsewhere = !self.at.is_in_lesson() && self.at.place.scene != Some(scene);
-        match (scene.definition().open_on_files)(self.facts.source).filter(|_| is_elsewhere) {
+        match (scene.definition().open_on_files)(self.facts.source).filter(|_| is_on_files && is_elsewhere) {
             Some(intent) => {
                 self.at.page = None;
                 self.close_details();
