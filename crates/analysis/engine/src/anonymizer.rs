@@ -9,7 +9,7 @@ use crate::teams::TeamResult;
 use crate::trial::{QueueNotes, Trial};
 use crate::what_if::Measures;
 
-const WITHHELD: &str = "(text left out, because it may have a name from the input files)";
+const WITHHELD: &str = "(omitted because it may contain a name from the input files)";
 
 #[derive(Clone, Debug, Default)]
 pub struct Anonymizer {
@@ -27,14 +27,21 @@ impl Anonymizer {
         self.names.has_names()
     }
 
-    /// A name that isn't from the files stays as it is.
+    /// `kind` is the list to look in first, since a team can also be a queue. A name that isn't from the files stays.
     pub fn name(&self, kind: &str, name: &str) -> Arc<str> {
-        self.names.pseudonym(kind, name).map_or_else(|| name.into(), Arc::from)
+        let of_any_kind = || self.names.pseudonym(self.names.position(name)?.0, name);
+        self.names.pseudonym(kind, name).or_else(of_any_kind).map_or_else(|| name.into(), Arc::from)
     }
 
-    /// Text that is already worded is left out if it has a name, since nothing tells a name from the same ordinary word.
+    /// Omits one of our finished sentences if it contains a name, since a name can't be told from an ordinary word.
     pub fn text(&self, text: &str) -> String {
-        if self.names.found_in(text).is_empty() { text } else { WITHHELD }.to_owned()
+        // Many traces number their users. Our sentences put a name in quotes, or after its kind.
+        let is_named = |name: &&str| {
+            let prefixes = ["\"", "user ", "account ", "team ", "queue ", "partition ", "QOS ", "node "];
+            name.parse::<i64>().is_err()
+                || prefixes.iter().any(|prefix| text.contains(&format!("{prefix}{name}")))
+        };
+        if self.names.found_in(text).iter().any(is_named) { WITHHELD } else { text }.to_owned()
     }
 
     /// For text that may spell names in other ways, such as a script or a list of hosts.

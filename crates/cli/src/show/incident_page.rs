@@ -33,7 +33,7 @@ pub(crate) fn list(catalog: &Catalog, as_json: bool) -> String {
 }
 
 pub(crate) fn case(case: &Case, world: &World, args: &ShowArgs) -> String {
-    let (incident, link) = (&case.incident, format!("#v=2&incident={}", case.ticket));
+    let (incident, link) = (&case.incident, format!("#v=1&incident={}", case.ticket));
     let printed = |line: &str| {
         let answer = switchyard_terminal::answer(world, line);
         let remark = if answer.intents.is_empty() {

@@ -54,6 +54,18 @@ fn the_reports_of_the_command() {
 }
 
 #[test]
+fn generated_jobs_take_no_names_from_the_queues() {
+    let ([_, _, queues], report) = (inputs("mix"), scratch("unmarked-mix.html"));
+    let mix = "compare --hardware dgx-h100 --nodes 8 --workload level --seeds 1..2 --policies volcano,fcfs --queues";
+    let said = switchyard(
+        &[&Vec::from_iter(mix.split(' '))[..], &[&queues, "--html", report.to_str().unwrap()]].concat(),
+    );
+    let html = fs::read_to_string(&report).expect(&said.err);
+    assert!(html.contains("<h2>Teams</h2>"));
+    assert_unmarked(&html);
+}
+
+#[test]
 fn the_reports_and_links_of_the_library() {
     let [jobs, conf, queues] = inputs("library");
     let on_slurm = Simulation::new().set("trace", jobs).set("slurm_conf", conf);
@@ -73,14 +85,14 @@ fn the_reports_and_links_of_the_library() {
 #[test]
 fn a_name_that_is_an_ordinary_word_or_a_number_gets_a_pseudonym_too() {
     for name in ["max", "7", "a"] {
-        // One job at a time runs, although the cluster has room for all of them.
-        let row = |job: u32| format!("{job},0,{},600,1,2,{name}\n", job * 600);
-        let rows: String = (0..200).map(row).chain(["200,0,0,60,4,32,other\n".to_owned()]).collect();
+        // Only two of the user's jobs ran at a time, although the first job shows that there was room for all.
+        let row = |job: u32| format!("60,{},3600,3600,1,1,1,{name}\n", 3_600 * (job / 2));
         let (jobs, report) = (scratch("ordinary.csv"), scratch("ordinary.html"));
-        fs::write(&jobs, format!("job_id,submit,start,runtime,nodes,gpus,user\n{rows}")).unwrap();
+        let head = "submit,wait,runtime,limit,nodes,cpus,gpus,user\n0,0,60,60,2,8,8,other\n";
+        fs::write(&jobs, head.to_owned() + &String::from_iter((0..12).map(row))).unwrap();
         let [jobs, path] = [&jobs, &report].map(|path| path.to_str().unwrap());
         for question in [["--policies", "fcfs,easy"], ["--what-if", "nodes=+1"]] {
-            let cluster = ["--nodes", "8", "--gpus", "8", "--cpus", "8", "--policies", "easy"];
+            let cluster = ["--nodes", "2", "--gpus", "8", "--cpus", "8", "--policies", "easy"];
             let cluster = if question[0] == "--policies" { &cluster[..6] } else { &cluster };
             let said = switchyard(&[&["compare", jobs, "--html", path], cluster, &question].concat());
             assert!(
@@ -101,7 +113,8 @@ fn a_name_that_is_an_ordinary_word_or_a_number_gets_a_pseudonym_too() {
 #[test]
 fn a_library_link_refuses_a_script_with_a_name() {
     let [jobs, conf, _] = inputs("script");
-    let script = format!("fn priority(job) {{ #{{ {MARKER}vision: 2 }}[job.team] ?? 0 }}");
+    let script = scratch("weights.rhai").to_str().unwrap().to_owned();
+    fs::write(&script, format!("fn priority(job) {{ #{{ {MARKER}vision: 2 }}[job.team] ?? 0 }}")).unwrap();
     let replay =
         Simulation::new().set("trace", jobs).set("slurm_conf", conf).set("script", script).replay().unwrap();
     let refusal = replay.scene().unwrap().link(LOCAL_PAGE).unwrap_err().to_string();
