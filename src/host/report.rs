@@ -22,8 +22,8 @@ thread_local! {
     static RUN: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// The latest report on the run: scenario, seed, interventions and recent events. While the visitor's files
-/// are open, it has only counts and checksums.
+/// The latest report on the run: scenario, seed, interventions and recent events. Once the visitor has opened
+/// their own files, it has only counts and checksums.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_report() -> String {
     REPORT.with_borrow(String::clone)
@@ -52,7 +52,7 @@ fn renew(
     *due_secs = now + EVERY_SECS;
     let world = simulation.world();
     let json = |value: Result<String, serde_json::Error>| value.unwrap_or_else(|error| error.to_string());
-    let is_public = |run: &link::RunLink| !run.is_private && !link::shown::has_open_files();
+    let is_public = |run: &link::RunLink| !run.is_private && !link::shown::has_opened_files();
     let public = link::shown().filter(|run| run.run_id == simulation.run_id && is_public(run));
     let details = if public.is_some() {
         // Once per run, because a site with an initial state can be large.

@@ -8,7 +8,7 @@ import { linkPanel } from './share/link.mjs';
 import { scriptChoice } from './share/scripts.mjs';
 
 const TITLE = 'Share or export';
-const WITH_SCRIPT = 'The link contains your script as it is shown above, and your other changes. For your files, it only has checksums.';
+const WITH_SCRIPT = 'The link includes your script exactly as shown above.';
 
 /**
  * @typedef {object} Options

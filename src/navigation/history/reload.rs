@@ -16,6 +16,7 @@ struct SavedHistory {
     visits: Vec<Option<String>>,
     home: Option<usize>,
     scenes: Vec<(Scene, usize)>,
+    has_opened_files: bool,
 }
 
 /// The history as JSON, which `web/shell/history.mjs` keeps in the tab while the page is hidden.
@@ -28,7 +29,8 @@ pub fn switchyard_history() -> String {
 pub(in crate::navigation) fn restore(browser: &Browser) -> Option<Request> {
     HISTORY.take();
     let (index, saved): (usize, SavedHistory) = serde_json::from_str(&browser.saved_history()).ok()?;
-    let SavedHistory { entries, current, visits, home, scenes } = saved;
+    let SavedHistory { entries, current, visits, home, scenes, has_opened_files } = saved;
+    shown::note_opened_files(has_opened_files);
     let entry = entries.get(index)?.clone();
     let read = |text: Option<String>| Some(RunLink::of(Link::read_for_page(&text?).ok()?, false));
     let visits = visits.into_iter().map(read).collect();
@@ -65,6 +67,7 @@ impl History {
             entry.visit = visits.len();
             visits.push(shown::form().filter(|_| self.current == Some(index)).as_ref().and_then(write));
         }
-        SavedHistory { entries, current: self.current, visits, home: self.home, scenes: self.scenes.clone() }
+        let (scenes, has_opened_files) = (self.scenes.clone(), shown::has_opened_files());
+        SavedHistory { entries, current: self.current, visits, home: self.home, scenes, has_opened_files }
     }
 }

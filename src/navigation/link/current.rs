@@ -45,7 +45,7 @@ pub(super) fn update(
     extras.set("opening", || is_opening.into());
     let mut touched = interactions.read().count() > 0;
     let share_tab = share_requests.read().last().copied();
-    shown::set_open_files(simulation.imports.import.has_own_files());
+    shown::note_opened_files(simulation.imports.import.has_own_files());
     if simulation.is_placeholder || page.is_in_replay() {
         return;
     }

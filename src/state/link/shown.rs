@@ -43,7 +43,7 @@ thread_local! {
     /// The cached serialization of `SHOWN`.
     static TEXT: RefCell<Option<Result<String, String>>> = const { RefCell::new(None) };
     static PRIVATE: Cell<bool> = const { Cell::new(false) };
-    static OPEN_FILES: Cell<bool> = const { Cell::new(false) };
+    static OPENED_FILES: Cell<bool> = const { Cell::new(false) };
 }
 
 fn written() -> Result<String, String> {
@@ -59,13 +59,17 @@ pub(crate) fn for_sharing(browser: &Browser) -> Result<Link, String> {
     Ok(Link { draft: browser.script_draft(), ..shown().ok_or(FILES_GONE)?.link })
 }
 
-/// Whether any of the visitor's files are open. A script may then have their names, whichever run it is for.
-pub(crate) fn has_open_files() -> bool {
-    OPEN_FILES.get()
+/// Whether the visitor has opened their own files in this tab. A script may then have their names, whichever run it is for.
+pub(crate) fn has_opened_files() -> bool {
+    OPENED_FILES.get()
+}
+
+fn withholds_scripts(link: &Link) -> bool {
+    has_opened_files() || link.origin.has_own_files()
 }
 
 fn write_link(link: &Link) -> Result<String, String> {
-    let link = if has_open_files() { &link.without_scripts().0 } else { link };
+    let link = if withholds_scripts(link) { &link.without_scripts().0 } else { link };
     WRITER.with_borrow_mut(|writer| writer.write(link)).map_err(|error| error.to_string())
 }
 
@@ -143,11 +147,11 @@ pub(crate) fn share(
 
 /// The scripts that a link leaves out, so that the dialog can show them before it offers the whole link.
 fn withheld_scripts(link: &Link) -> Option<Value> {
-    let scripts = Some(link.without_scripts().1).filter(|scripts| !scripts.is_empty())?;
+    let scripts =
+        Some(link.without_scripts().1).filter(|scripts| withholds_scripts(link) && !scripts.is_empty())?;
     let fragment = Writer::default().write_with_scripts(link).ok();
     let names = link.origin.positions.names_in(&scripts.join("\n"));
-    (has_open_files() || link.origin.has_own_files())
-        .then(|| json!({ "scripts": scripts, "names": names, "fragment": fragment }))
+    Some(json!({ "scripts": scripts, "names": names, "fragment": fragment }))
 }
 
 pub(crate) fn set(run: Option<RunLink>) {
@@ -175,8 +179,9 @@ pub(crate) fn set_private(is_private: bool) {
     PRIVATE.set(is_private);
 }
 
-pub(crate) fn set_open_files(has_open_files: bool) {
-    if OPEN_FILES.replace(has_open_files) != has_open_files {
+/// It stays set, since a script outlives the files.
+pub(crate) fn note_opened_files(are_open: bool) {
+    if are_open && !OPENED_FILES.replace(true) {
         TEXT.take();
     }
 }

@@ -53,7 +53,7 @@ impl Link {
         }
         if !scripts.is_empty() {
             (link.compared, link.baseline, link.moment.event) = (None, false, None);
-            // These are written as they were read.
+            // Unresolved text is written back unchanged, so it would still contain the script.
             if let Nodes::Unresolved { acts, path } = &mut link.nodes {
                 (*acts, *path) = (None, None);
             }
