@@ -141,8 +141,6 @@ function pairs(    at, key, value) {
     }
     if (!((section, key) in kept) || value ~ /^(\(null\)|N\/A|None|Unknown|\*)?$/) continue
     if (key == "UserId") sub(/\(.*/, "", value)
-    # Some reasons go on with names of accounts or QOS.
-    if (key == "Reason" && anonymous && sub(/_to_use_this_partition.*/, "", value)) { record = record " Reason=" value; continue }
     record = record " " key "=" value_of(key, value)
   }
 }
@@ -172,7 +170,7 @@ BEGIN {
   kinds["Reservation"] = kinds["ReservationName"] = "reservation"
   NUMBER = "^(UNLIMITED|INFINITE|NONE|None|Unknown|Partition_Limit|parent|YES|Yes|NO|No|[-0-9:.,*/_%@+]+([KMGTP][-0-9:]*)?)"
   shape("State JobState", "^[-A-Z_+*~#!%$@^]+")
-  shape("Reason", "^[A-Za-z]+")
+  shape("Reason", "^(Job.s_(account|QOS)_not_permitted|[A-Za-z]+)")
   shape("Flags PreemptMode OverSubscribe Exclusive SelectTypeParameters", "^[A-Za-z0-9_,:=]+")
   shape("Dependency", "^((after[a-z]*|singleton)[0-9:_*+]*([(](unfulfilled|failed)[)])?[,?]?)+")
   # These hold the names that -a keeps.
