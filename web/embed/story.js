@@ -78,6 +78,7 @@ export default class Story {
     if (document.readyState === 'loading') return void Object.assign(settings, { start: 'click' });
     const link = new URLSearchParams(settings.state.replace(/^[^#]*#|^https?:.*/, '') || (settings.lab ? '' : 'scene=cluster'));
     this.#read(settings.story, Number(settings.t || link.get('t') || 600) || 0);
+    if (!['i', 'path', 'z'].some((key) => link.has(key))) link.set('v', '2');
     const actions = this.#steps.flatMap(({ t, action }) => (action ? `${t}:${intervention(action, link.get('v') === '2')}` : []));
     if (actions.length > 0) link.set('i', [link.get('i') ?? [], actions].flat().join());
     if (this.#steps.length > 0) link.set('t', `${this.#steps[0].t}`);

@@ -86,6 +86,9 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let parse =
         || Scenario::from_json(&text).map_err(|error| switchyard_inputs::Error::invalid(path, &error));
     let mut scenario = switchyard_inputs::open::parse_as(&file, &text, &[FileKind::Scenario], parse)?;
+    if let Some(advice) = switchyard_sim::node_names::padding_warning(&text) {
+        show::say(&format!("{file}: version 1 counts nodes from 0; {advice}."));
+    }
     let planned = scenario.last_moment();
     if args.without_rule {
         let until = scenario.until;

@@ -19,7 +19,7 @@ pub(super) const INDEXED_VERSION: u32 = 2;
 const NO_FLEET: &str =
     "the nodes have no names until the trace is read; add a `fleet`, or write the node's index";
 
-/// Whether the word means another host than a node.
+/// Whether the word means a host other than a node.
 fn is_reserved(word: &str) -> bool {
     word == "*" || matches!(word.parse(), Ok(Endpoint::Replica(_) | Endpoint::Login))
 }
@@ -35,7 +35,7 @@ fn look_up(word: &str, fleet: Result<&Fleet, &str>) -> Result<Option<Spelling>, 
     }
     let nodes = fleet.map(Fleet::nodes);
     let named = nodes.unwrap_or_default().iter().find(|node| *node.name == *word);
-    if let Some(index) = named.map(|node| node.id.0).or_else(|| word.parse().ok()) {
+    if let Some(index) = word.parse().ok().or(named.map(|node| node.id.0)) {
         return Ok(Some(Spelling::Index(index)));
     }
     let known = match nodes? {
@@ -49,11 +49,12 @@ fn look_up(word: &str, fleet: Result<&Fleet, &str>) -> Result<Option<Spelling>, 
 fn spell(word: &str, fleet: Option<&Fleet>) -> Option<Spelling> {
     let node = indexed_node(word)?;
     let name = fleet.and_then(|fleet| fleet.node(node)).map(|node| &*node.name);
-    let usable = name.filter(|name| !is_reserved(name) && !name.contains([' ', '>']));
+    let usable =
+        name.filter(|name| !is_reserved(name) && name.parse::<u32>().is_err() && !name.contains([' ', '>']));
     Some(usable.map_or(Spelling::Index(node.0), |name| Spelling::Name(name.to_owned())))
 }
 
-/// Stands in for a name while the cluster is unknown. It is right for the usual names, which count from `n1`.
+/// A placeholder index, used until the cluster is known. It is right for the usual names, which count from `n1`.
 fn guess(word: &str, unused: &mut u32) -> Option<Spelling> {
     let usual = word.strip_prefix('n').and_then(|number| number.parse::<u32>().ok()?.checked_sub(1));
     let is_name = !is_reserved(word) && word.parse::<u32>().is_err();
@@ -119,6 +120,12 @@ pub fn parse_file<T: DeserializeOwned>(file: &str, scenario_of: fn(&T) -> &Scena
         scan.renamed(INDEXED_VERSION, &mut |word| look_up(word, fleet.as_ref().map_err(String::as_str)));
     let exact = exact.map_err(located)?;
     if exact == draft { Ok(parsed) } else { json::parse(&exact) }
+}
+
+/// A warning about a version 1 scenario, which accepts names that a later version refuses.
+pub fn padding_warning(file: &str) -> Option<String> {
+    let scan = Some(HostScan::of_file(file)).filter(|scan| scan.version() == Some(1))?;
+    scan.renamed(1, &mut refuse_padding).err().map(|refusal| refusal.problem)
 }
 
 /// In an older file, a name such as `n03` was probably copied from the page, where it means another node.
