@@ -36,7 +36,7 @@ fn each_place_adds_one_entry_and_steps_add_none() {
         assert_eq!(settle(&mut app), (entries, title.to_owned()), "{intent:?}");
     }
     let lab = app.browser.contents().history[2].0.clone();
-    assert!(lab.starts_with("v=1&lab=backfill&step=guess"), "{lab}");
+    assert!(lab.starts_with("v=2&lab=backfill&step=guess"), "{lab}");
     assert_eq!(switchyard_navigate(&lab), None);
     assert_eq!(settle(&mut app), (6, "Backfill".to_owned()));
 }

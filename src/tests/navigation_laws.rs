@@ -68,7 +68,7 @@ fn back_and_then_forward_restores_the_location() {
 }
 
 /// What a visitor does in [`follow`].
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 enum Step {
     Press(Intent),
     Card(Scene),
@@ -77,11 +77,14 @@ enum Step {
     Reload,
 }
 
-/// Takes the steps, and returns the scene, the view and the run after each one. `reloads` is whether to take those steps too.
-fn follow(app: &mut TestApp, steps: &[Step], reloads: bool) -> Vec<String> {
-    stall_workers();
+/// Takes the steps from `first` on, and returns the scene, the view and the run after each one. `reloads` is whether to take those steps too.
+fn follow(app: &mut TestApp, steps: &[Step], first: usize, reloads: bool) -> Vec<String> {
+    // The forecast can't open without its worker.
+    if !steps.contains(&Step::Card(Scene::Forecast)) {
+        stall_workers();
+    }
     let mut seen = Vec::new();
-    for (index, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate().skip(first) {
         match step {
             Step::Press(intent) => _ = app.press(intent.clone()),
             Step::Card(scene) => {
@@ -90,7 +93,7 @@ fn follow(app: &mut TestApp, steps: &[Step], reloads: bool) -> Vec<String> {
             Step::Back => _ = app.go(true),
             Step::Forward => _ = app.go(false),
             Step::Reload if reloads => {
-                seen.extend(after_reload(app, |app| follow(app, &steps[index + 1..], true)));
+                seen.extend(after_reload(app, |app| follow(app, steps, index + 1, true)));
                 break;
             }
             Step::Reload => continue,
@@ -107,13 +110,13 @@ fn a_reload_changes_nothing_that_follows_it() {
     let presses = [Intent::KillLeader, Intent::OpenTab(Tab::Queue), Intent::Escape, Intent::GoHome];
     let mut choices = Vec::from(presses.map(Step::Press));
     choices.extend([Step::Back, Step::Back, Step::Forward, Step::Reload, Step::Reload]);
-    for (seed, scene) in seeds(Scene::ALL.len() as u32).zip(Scene::ALL.into_iter().cycle()) {
-        let mut random = stream(seed, "reloads");
+    for (seed, scene) in seeds(10).flat_map(|seed| Scene::ALL.map(|scene| (seed, scene))) {
+        let mut random = stream(seed, scene.name());
         let mut steps: Vec<Step> = (0..12).map(|_| choices.choose(&mut random).unwrap().clone()).collect();
         steps.insert(4, Step::Card(scene));
         steps.insert(10, Step::Card(scene));
         let [with, without] =
-            [true, false].map(|reloads| in_new_tab(START, |app| follow(app, &steps, reloads)));
+            [true, false].map(|reloads| in_new_tab(START, |app| follow(app, &steps, 0, reloads)));
         assert_eq!(with, without, "{steps:?}");
     }
 }
@@ -139,20 +142,12 @@ fn a_reload_keeps_the_time_of_a_run_that_was_only_watched() {
 }
 
 #[test]
-fn a_card_opens_the_same_run_whichever_scene_came_before() {
-    let open = |app: &mut TestApp, scene| {
-        app.press(Intent::ShowPage(Some(FullPage::Scenes))).press(Intent::OpenScene(scene));
-        let world = app.simulation().world();
-        (app.page().scene(), world.fleet().nodes().len(), world.seed())
-    };
-    let scenes = Scene::ALL.into_iter();
-    let expected: Vec<_> = scenes.clone().map(|scene| in_new_tab(START, |app| open(app, scene))).collect();
+fn side_by_side_does_not_open_on_the_sample_of_the_forecast() {
     in_new_tab(START, |app| {
+        app.press(Intent::OpenScene(Scene::Forecast));
         stall_workers();
-        for (scene, expected) in scenes.zip(expected) {
-            open(app, Scene::Forecast);
-            assert_eq!(open(app, scene), expected);
-        }
+        app.press(Intent::ShowPage(Some(FullPage::Scenes))).press(Intent::OpenScene(Scene::Compare));
+        assert!(!app.simulation().source.is_snapshot());
     });
 }
 

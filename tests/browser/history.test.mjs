@@ -183,3 +183,23 @@ test('Back closes Share, whose link would be out of date', FULL, async (t) => {
   await visited.untilText(/./, 'Scenes');
   assertNoErrors(visited);
 });
+
+test('Back after a reload undoes nothing, and first closes each dialog', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=2&nodes=8&t=120&paused=1' });
+  const { page } = visited;
+  await visited.act({ open_tab: 'queue' });
+  await page.waitForFunction(() => history.state.entry === 1);
+  await visited.act({ kill: { node: 2 } });
+  const { digest } = await visited.until('the kill', (state) => !state.nodes[2].up);
+  await page.reload();
+  await visited.ready();
+
+  await visited.act('share');
+  await page.waitForFunction(() => history.state.entry === 2);
+  await page.goBack();
+  await page.locator('#share').waitFor({ state: 'detached' });
+  await page.goBack();
+  await page.waitForFunction(() => history.state.entry === 0 && !location.hash.includes('tab=queue') && location.hash.includes('crash_node:n3'));
+  assert.equal((await visited.state()).digest, digest);
+  assertNoErrors(visited);
+});

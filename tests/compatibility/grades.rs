@@ -1,8 +1,13 @@
 //! The CSV of grades, which only the page exports.
 
-use switchyard_classroom::{Checker, Format, Gradebook};
+use switchyard_classroom::{Checker, Format, Gradebook, HandIn, Rubric};
 
 use super::compare::difference;
+
+/// Handouts aren't built in, so they are only scored against an assignment.
+fn assigned_as(submission: &[u8]) -> Gradebook {
+    Gradebook::new(vec![Rubric::of_submission(&HandIn::read(submission).unwrap().0).unwrap()])
+}
 
 #[test]
 fn a_submission_of_version_2_keeps_its_grade() {
@@ -16,7 +21,7 @@ fn a_submission_of_version_2_keeps_its_grade() {
 
 #[test]
 fn a_submission_of_version_3_keeps_its_grades_in_every_format() {
-    let mut book = Gradebook::default();
+    let mut book = assigned_as(include_bytes!("files/hand-in-3.txt"));
     book.add(Checker::default().check("hand-in-3.txt", Ok(include_bytes!("files/hand-in-3.txt"))));
     for (format, recorded) in [
         (Format::Csv, include_str!("files/grades-3.csv")),
@@ -42,7 +47,8 @@ fn a_submission_of_version_4_keeps_its_points() {
 /// and the other narrowly misses all but two. Each round's answer is just inside or just outside its winning range.
 #[test]
 fn right_and_wrong_submissions_of_version_4_keep_their_grades_in_every_format() {
-    let (mut book, mut checker) = (Gradebook::default(), Checker::default());
+    let (mut book, mut checker) =
+        (assigned_as(include_bytes!("files/hand-in-4-right.txt")), Checker::default());
     book.add(checker.check("right.txt", Ok(include_bytes!("files/hand-in-4-right.txt"))));
     book.add(checker.check("wrong.txt", Ok(include_bytes!("files/hand-in-4-wrong.txt"))));
     for row in book.rows() {

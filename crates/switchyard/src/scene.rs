@@ -130,7 +130,7 @@ mod tests {
         let simulation = Simulation::new().set("trace", jobs).set("hardware", "dgx-h100").set("nodes", 2);
         let mut cluster = simulation.set("script", "fn priority(job) { job.gpus }").cluster().unwrap();
         cluster.advance(15).unwrap();
-        cluster.inject(json!({"crash_node": "n0"})).unwrap();
+        cluster.inject(json!({"crash_node": "n1"})).unwrap();
         cluster.advance(60).unwrap();
 
         let link = Link::read(&cluster.scene().unwrap().link(LOCAL_PAGE).unwrap()).unwrap();

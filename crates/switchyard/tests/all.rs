@@ -50,7 +50,7 @@ fn the_example_in_the_manual() -> Result<(), switchyard::Error> {
     }
     let mut cluster = simulation.cluster()?;
     cluster.advance("10min")?;
-    cluster.inject(switchyard::json!({"crash_node": "n3"}))?;
+    cluster.inject(switchyard::json!({"crash_node": "n04"}))?;
 
     assert_eq!(json!(cluster.state().simulated_s), json!(600.0));
     cluster.advance("1min")?;
@@ -120,11 +120,11 @@ fn a_crashed_node_loses_its_job_and_a_copy_does_not() {
     cluster.advance(15).unwrap();
     assert_eq!(column(&cluster.jobs(), "state"), json!(["running", "pending"]));
     let mut baseline = cluster.clone();
-    cluster.inject(json!({"crash_node": "n0"})).unwrap();
+    cluster.inject(json!({"crash_node": "n1"})).unwrap();
     cluster.advance("1min").unwrap();
     assert_eq!(column(&cluster.nodes(), "state"), json!(["down", "up"]));
     assert_eq!(cluster.state().requeued, 1);
-    assert_eq!(cluster.inject(json!({"crash_node": "n0"})).unwrap_err().kind(), ErrorKind::Setting);
+    assert_eq!(cluster.inject(json!({"crash_node": "n1"})).unwrap_err().kind(), ErrorKind::Setting);
     baseline.finish().unwrap();
     assert_eq!(column(&baseline.jobs(), "start_s"), json!([0.0, 100.0, 20.0]));
 }

@@ -21,7 +21,7 @@ pub(crate) struct LabArgs {
     /// The assignment that submissions are graded against
     ///
     /// Give its link in quotes, or a file with that link or a submission of your own. Repeat it for several assignments.
-    /// Without it, submissions with the same title are only scored if they have the same labs.
+    /// Without it, only built-in labs are scored, and only if submissions with the same title have the same ones.
     #[arg(long, value_name = "LINK|FILE")]
     assignment: Vec<String>,
 

@@ -90,7 +90,7 @@ fn an_input_is_not_replaced_even_by_its_own_kind() {
 
 #[test]
 fn grades_can_be_written_again_among_the_submissions() {
-    let submission = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/files/hand-in-1.html");
+    let submission = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/files/hand-in-2.html");
     let script = format!(
         "mkdir in; cp '{submission}' in; for run in 1 2; do switchyard lab in/* -o in/all.csv > log; echo $?; done"
     );

@@ -69,7 +69,7 @@ fn outputs_never_overwrite_inputs_or_each_other() {
         refused(&[command, &[&trace], &MACHINE, &[option, &dotted]].concat())
     };
     insta::assert_snapshot!(over(&["replay", "--policy", "easy"], "--starts"), @"error: --starts would overwrite ./refusals-over.csv, which is not a table of start times from Switchyard; choose a different name, or move that file");
-    insta::assert_snapshot!(over(&["compare", "--policies", "easy"], "--html"), @"error: --html would overwrite ./refusals-over.csv, which is not an HTML report from Switchyard; choose a different name, or move that file");
+    insta::assert_snapshot!(over(&["compare", "--policies", "easy"], "--html"), @"error: can't write ./refusals-over.csv: --html only writes .html or .htm files");
     insta::assert_snapshot!(over(&["sweep", "--policy", "easy"], "--output"), @"error: --output would overwrite the input file ./refusals-over.csv; choose a different file");
     let err = refused(&["convert", &trace, "--output", &dotted]);
     insta::assert_snapshot!(err, @"error: --output would overwrite ./refusals-over.csv, which is not a converted or generated trace from Switchyard; choose a different name, or move that file");
@@ -159,7 +159,7 @@ fn unsupported_output_extensions_are_refused() {
     let trace = file("refusals-endings.csv", QUEUE);
     let path = |name: &str| crate::common::scratch(name).to_str().unwrap().to_owned();
     let err = refused(&["convert", &trace, "--output", &path("jobs.swf.gz")]);
-    insta::assert_snapshot!(err, @"error: can't write jobs.swf.gz: --output only writes uncompressed files");
+    insta::assert_snapshot!(err, @"error: can't write jobs.swf.gz: --output only writes .json, .csv or .swf files");
     let replay = ["replay", &trace, "--policy", "easy", "--gantt", &path("g.pdf")];
     let err = refused(&[&replay, &MACHINE[..]].concat());
     insta::assert_snapshot!(err, @"error: can't write g.pdf: --gantt only writes .svg or .png files");

@@ -17,7 +17,7 @@ fn link_to(source: &RunSource, files: Files<'_>) -> String {
 fn a_new_visit_names_its_hardware_and_an_earlier_link_has_none() {
     assert_eq!(
         link_to(&RunSource::small_cluster(), Files::default()),
-        "v=1&hardware=dgx-h100&nic_failover=off"
+        "v=2&hardware=dgx-h100&nic_failover=off"
     );
     assert_eq!(
         open("v=1&hardware=dgx-h100&nic_failover=off&t=0").unwrap().source.scenario,
@@ -38,7 +38,7 @@ fn released_plans_keep_their_digests() {
     ];
     let digests = links.map(|link| {
         let opened = open(link).unwrap();
-        assert_eq!(link_to(&opened.source, Files::default()), link);
+        assert_eq!(link_to(&opened.source, Files::default()), link.replace("v=1", "v=2"));
         opened.time.world().digest().to_string()
     });
     assert_eq!(digests, ["db2ad3d090a7ef7f", "ddc27cf0fa8c0edf", "5b9bbdeef976051d", "22e01062154501b8"]);
@@ -46,7 +46,7 @@ fn released_plans_keep_their_digests() {
 
 #[test]
 fn a_question_is_kept_and_an_impossible_plan_is_refused() {
-    let text = "v=1&hardware=pcie&what_if=more-nodes:8";
+    let text = "v=2&hardware=pcie&what_if=more-nodes:8";
     assert_eq!(Writer::default().write(&Link::read(text).unwrap()).unwrap(), text);
     let refusal = |text| Link::read(text).unwrap_err().to_string();
     assert!(refusal("v=1&nodes=4&spares=4").contains("spares is invalid"));
@@ -61,7 +61,7 @@ fn a_link_to_a_slurm_conf_has_only_its_checksum_and_asks_for_the_file() {
     import.read_at_once();
     let source = ClusterBuilder::new(&RunSource::small_cluster(), 32, &import).source().unwrap();
     let text = link_to(&source, Files::of(&import, None));
-    assert!(text.starts_with("v=1&hardware=none&nic_failover=off&trace_conf=") && text.len() < 60, "{text}");
+    assert!(text.starts_with("v=2&hardware=none&nic_failover=off&trace_conf=") && text.len() < 60, "{text}");
     let origin = Link::read(&text).unwrap().origin;
     assert!(origin.source(Files::default()).unwrap_err().contains("slurm.conf"));
     assert_eq!(origin.source(Files::of(&import, None)).unwrap().scenario, source.scenario);
@@ -69,7 +69,7 @@ fn a_link_to_a_slurm_conf_has_only_its_checksum_and_asks_for_the_file() {
 
 #[test]
 fn a_link_carries_teams_and_reclaim() {
-    let text = "v=1&hardware=none&nodes=4&policy=volcano&teams=a:16,b:8:4&reclaim=on";
+    let text = "v=2&hardware=none&nodes=4&policy=volcano&teams=a:16,b:8:4&reclaim=on";
     let opened = open(text).unwrap();
     assert_eq!(link_to(&opened.source, Files::default()), text);
     let queues = opened.time.world().queues();

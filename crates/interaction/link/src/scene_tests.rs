@@ -39,7 +39,7 @@ fn a_raft_link_round_trips() {
         "&example=figure-7&moves=none",
         "&logs=1,1,0&names=S1,S2,S3&moves=timeout:A,wave",
     ] {
-        let text = format!("v=1&scene=raft{keys}");
+        let text = format!("v=2&scene=raft{keys}");
         assert_eq!(Writer::default().write(&Link::read(&text).unwrap()).unwrap(), text);
     }
 }

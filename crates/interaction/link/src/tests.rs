@@ -169,7 +169,7 @@ fn stored_links_open_with_their_digests() {
 #[test]
 fn the_links_of_the_manual_open() {
     let manual = text_of("docs/embed/links.md") + &text_of("docs/reference/links.md");
-    let links: Vec<_> = manual.split('`').filter(|code| code.starts_with("#v=1")).collect();
+    let links: Vec<_> = manual.split('`').filter(|code| code.starts_with("#v=")).collect();
     assert!(links.len() >= 6);
     for link in links {
         assert_eq!(open(link).err(), None, "{link}");
@@ -178,7 +178,7 @@ fn the_links_of_the_manual_open() {
 
 #[test]
 fn common_links_are_readable_and_long_ones_compressed() {
-    let plain = "v=1&nodes=8&seed=5&policy=fcfs&i=1.5:crash_replica:C,2:partition:A.n3,3:order:hold:7,4:heal&baseline=1&t=5.000001\
+    let plain = "v=2&nodes=8&seed=5&policy=fcfs&i=1.5:crash_replica:C,2:partition:A.n4,3:order:hold:7,4:heal&baseline=1&t=5.000001\
                  &speed=0.3&paused=1&compare=fcfs,easy&compare_limits=exact,padded:3&compare_seeds=5&compare_yard=1&results=0\
                  &tab=none&lanes=job&events=raft&colour=wait&sel=slot:3.2,part:nvswitch:3.1,storage&open=3&cam=-10,30,12.5,0,1,-2";
     assert_eq!(rewritten(plain), plain);
@@ -186,9 +186,9 @@ fn common_links_are_readable_and_long_ones_compressed() {
     acts.sort_by_key(|act| act.at);
     let link = Link { acts: Some(acts.into()), step: Some("a&b+c %41#ü.".to_owned()), ..Link::default() };
     let text = Writer::default().write(&link).unwrap();
-    assert!(text.starts_with("v=1&z=") && text.len() < 2_000, "{text}");
+    assert!(text.starts_with("v=2&z=") && text.len() < 2_000, "{text}");
     assert_eq!(Link::read(&text), Ok(link));
-    for end in "v=1&z=".len()..text.len() {
+    for end in "v=2&z=".len()..text.len() {
         assert_eq!(Link::read(&text[..end]), Err(LinkError::Damaged), "{end}");
     }
 }
@@ -209,7 +209,7 @@ fn both_spellings_of_color_are_one_key() {
 
 #[test]
 fn links_survive_mail_and_chat() {
-    let plain = "v=1&seed=5&i=10:crash_node:n3,20:set_backfill:false&t=30.5";
+    let plain = "v=2&seed=5&i=10:crash_node:n04,20:set_backfill:false&t=30.5";
     let encoded = |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
     for text in [
         format!("(https://example.org/yard/?a=b#{plain})."),
@@ -231,7 +231,7 @@ fn links_survive_mail_and_chat() {
 fn numbers_are_clamped() {
     assert_eq!(
         rewritten("nodes=1e9&seed=-1&t=inf&speed=0&compare=easy,easy&compare_seeds=99&cam=1e99,0,0,0,0,0"),
-        "v=1&nodes=2048&seed=0&t=315360000&speed=0.001&compare=easy&compare_seeds=30&cam=1000,0,1,0,0,0"
+        "v=2&nodes=2048&seed=0&t=315360000&speed=0.001&compare=easy&compare_seeds=30&cam=1000,0,1,0,0,0"
     );
 }
 
@@ -239,7 +239,8 @@ fn numbers_are_clamped() {
 fn a_refusal_names_its_cause() {
     let scenario = |rest: &str| format!(r#"scenario={{"version":1,"name":"a",{rest}}}"#);
     for (text, cause) in [
-        ("v=2&z=other".to_owned(), "newer version of Switchyard (format 2)"),
+        ("v=3&z=other".to_owned(), "newer version of Switchyard (format 3)"),
+        ("v=2&i=1:crash_node:n3".to_owned(), "no node \"n3\"; its nodes are n01 to n32"),
         ("top".to_owned(), "doesn't describe a run"),
         ("t=NaN".to_owned(), "t is \"NaN\""),
         ("i=1:heal,2:crash_no".to_owned(), "incomplete: an item in i is \"2:crash_no\""),
@@ -324,7 +325,7 @@ fn links_identify_traces_by_checksum_so_a_renamed_copy_works() {
             assert_eq!(
                 text,
                 format!(
-                    "v=1&trace={:08x}{key}&trace_instant=1&seed=3{more}&t=300&paused=1",
+                    "v=2&trace={:08x}{key}&trace_instant=1&seed=3{more}&t=300&paused=1",
                     checksum(&file.bytes)
                 )
             );
@@ -346,7 +347,7 @@ fn a_scenario_that_names_a_trace_is_a_checksum_too() {
     let source = RunSource::new(scenario.1.clone(), JobSource::File(file.clone()));
     let text = written(&source, files, &Timeline::new(source.world().unwrap()), None);
     assert!(
-        text.starts_with(&format!("v=1&trace={:08x}&trace_scenario=00000abc&", checksum(&file.bytes))),
+        text.starts_with(&format!("v=2&trace={:08x}&trace_scenario=00000abc&", checksum(&file.bytes))),
         "{text}"
     );
     let origin = Link::read(&text).unwrap().origin;
@@ -380,7 +381,7 @@ fn the_nvl72_scene_rejects_a_job_that_it_does_not_offer() {
 
 #[test]
 fn a_table_of_jobs_keeps_its_keys() {
-    let text = "v=1&scene=jobs&nodes=2&jobs=0:1:4.5,1:2:3:9,2:1:1:1:7&policy=rr&quantum=0.5&first=highest&preemptive=1&answers=0&paused=1";
+    let text = "v=2&scene=jobs&nodes=2&jobs=0:1:4.5,1:2:3:9,2:1:1:1:7&policy=rr&quantum=0.5&first=highest&preemptive=1&answers=0&paused=1";
     let link = Link::read(text).unwrap();
     assert_eq!(Writer::default().write(&link).unwrap(), text);
     let source = link.origin.source(Files::default()).unwrap();

@@ -241,8 +241,10 @@ fn scripts_are_handed_in_and_scored_on_seeds_that_the_student_never_saw() {
 #[test]
 fn released_submissions_give_the_released_csv_and_are_written_as_before() {
     let stored = |name: &str| text_of(&format!("tests/compatibility/files/{name}"));
-    let (mut book, mut checker) = (Gradebook::default(), Checker::default());
-    for name in ["hand-in-1.html", "hand-in-1-scripts.html"] {
+    let names = ["hand-in-1.html", "hand-in-1-scripts.html"];
+    let rubric = |name| Rubric::of_submission(&HandIn::read(stored(name).as_bytes()).unwrap().0).unwrap();
+    let (mut book, mut checker) = (Gradebook::new(names.map(rubric).into()), Checker::default());
+    for name in names {
         book.add(checker.check(name, Ok(stored(name).as_bytes())));
     }
     let (csv, released) = (book.csv(), stored("gradebook-1.csv"));

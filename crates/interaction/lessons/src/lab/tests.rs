@@ -278,7 +278,7 @@ fn errors_give_a_location_and_a_fix() {
         ("\"id\": \"act\"", "\"id\": \"act\", \"then\": \"x\"", "step \"act\"", "choose one of guess, act"),
         ("\"id\": \"act\"", "\"id\": \"act\", \"do\": [\"open_file_picker\"]", "step \"act\"", "can't send"),
         ("\"id\": \"act\"", "\"id\": \"guess\"", "step \"guess\"", "must be unique"),
-        ("\"n0\"", "\"n9\"", "step \"act\"", "the number of nodes is 4"),
+        ("\"n1\"", "\"n9\"", "line 10,", "its nodes are n1 to n4"),
         ("{\"job\": 1}", "{\"node\": 4}", "step \"guess\"", "no node 4; choose one from 0 to 3"),
         ("violations == 0", "violations == 1", "step \"why\"", "fix the condition"),
         ("\"start_at\": \"30 s\"", "\"start_at\": \"900 d\"", "step \"guess\"", "shorten it"),

@@ -80,7 +80,7 @@ fn the_manual_has_the_glossary_of_the_page() {
     for (term, meaning, name) in &glossary.0 {
         let title = &list.find(name).unwrap_or_else(|| panic!("{term}: no lab {name}")).title;
         let name = latest_edition(name);
-        writeln!(expected, "| {term} | {meaning} | [{title}](../../index.html#v=1&lab={name}) |").unwrap();
+        writeln!(expected, "| {term} | {meaning} | [{title}](../../index.html#v=2&lab={name}) |").unwrap();
     }
     if std::env::var_os("UPDATE_DOCS").is_some() {
         return std::fs::write(
