@@ -1,6 +1,6 @@
 //! Appends each answer to the output file as it arrives, so that an interrupted `incident run` can resume.
 //!
-//! Until the run finishes, each line names it. A finished file is never resumed, since the agent may have changed.
+//! Until the run finishes, each line has the run's ID. A finished file is never resumed, since the agent may have changed.
 
 use std::fs::File;
 use std::io::{Read, Seek, SeekFrom, Write};

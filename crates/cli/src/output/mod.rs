@@ -130,7 +130,7 @@ impl Output {
         )
     }
 
-    /// Refuses a name that promises another format than the one that is written.
+    /// Refuses a name that promises a different format than the one that is written.
     fn check_extension(&self) -> Result<(), Failure> {
         let extension = self.path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
         let is_neutral =
@@ -142,10 +142,10 @@ impl Output {
             // The extension of a picture chooses its format.
             (kind, false) if is_neutral && kind != Kind::Picture => Ok(()),
             _ => refuse!(
-                "can't write {}: {} only writes .{} files",
+                "can't write {}: {} only writes {} files",
                 self.path.display(),
                 self.option,
-                own.join(" or .")
+                switchyard_format::listed(own.iter().map(|own| format!(".{own}")).collect(), "or")
             ),
         }
     }

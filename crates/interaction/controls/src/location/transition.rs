@@ -145,7 +145,7 @@ impl Step<'_> {
     }
 
     fn open_scene(&mut self, scene: Scene) {
-        // The forecast's sample is that scene's own run, whereas the visitor has chosen to open any other files.
+        // The forecast's sample belongs to that scene, so other scenes don't open on it.
         let is_on_files =
             self.facts.has_own_files || !self.facts.source.is_snapshot() || scene == Scene::Forecast;
         let is_elsewhere = !self.at.is_in_lesson() && self.at.place.scene != Some(scene);
