@@ -57,7 +57,7 @@ fn both_apps_continue_from_the_reported_link() {
 #[test]
 fn other_links_are_left_to_the_page() {
     let keys =
-        ["v=2", "nodes=8", "t=soon", "t=30d", "i=500:heal", "i=700:crash_node:n3", "i=500:crash_node:n99"];
+        ["v=3", "nodes=8", "t=soon", "t=30d", "i=500:heal", "i=700:crash_node:n3", "i=500:crash_node:n99"];
     let others = ["", "v=1", "hardware=dgx-h100", "scene=llama3"].map(str::to_owned);
     for fragment in keys.map(|key| format!("scene=cluster&{key}")).iter().chain(&others) {
         assert!(in_hero(fragment).is_none(), "{fragment}");
