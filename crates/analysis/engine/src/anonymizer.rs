@@ -2,14 +2,17 @@
 
 use std::sync::Arc;
 
+use switchyard_queues::Limit;
+
 use crate::comparison::Design;
 use crate::file_names::FileNames;
 use crate::recorded::{Check, Scope};
 use crate::teams::TeamResult;
 use crate::trial::{QueueNotes, Trial};
+use crate::verdict::{IgnoredLimit, Terms};
 use crate::what_if::Measures;
 
-const WITHHELD: &str = "(omitted because it may contain a name from the input files)";
+const WITHHELD: &str = "(details omitted, because they may contain a name from the input files)";
 
 #[derive(Clone, Debug, Default)]
 pub struct Anonymizer {
@@ -76,6 +79,7 @@ impl Anonymizer {
     pub fn trial(&self, trial: &Trial) -> Trial {
         Trial {
             never: trial.never.as_deref().map(|reason| self.free_text(reason)),
+            terms: self.terms(&trial.terms),
             teams: self.teams(&trial.teams),
             queue_notes: self.queue_notes(&trial.queue_notes),
             script_notes: self.script_notes(&trial.script_notes),
@@ -87,6 +91,7 @@ impl Anonymizer {
         Measures {
             why_never: run.why_never.as_deref().map(|reason| self.free_text(reason)),
             stopped: run.stopped.as_deref().map(|reason| self.text(reason)),
+            terms: self.terms(&run.terms),
             teams: self.teams(&run.teams),
             queue_notes: self.queue_notes(&run.queue_notes),
             script_notes: self.script_notes(&run.script_notes),
@@ -109,7 +114,23 @@ impl Anonymizer {
     }
 
     fn queue_notes(&self, notes: &QueueNotes) -> QueueNotes {
-        QueueNotes { unmodeled: self.texts(&notes.unmodeled), ..notes.clone() }
+        let dropped_limits = notes.dropped_limits.iter().map(|limit| self.limit(limit)).collect();
+        QueueNotes { unmodeled: self.texts(&notes.unmodeled), dropped_limits, ..notes.clone() }
+    }
+
+    fn terms(&self, terms: &Terms) -> Terms {
+        let mut terms = terms.clone();
+        for ignored in &mut terms.ignored {
+            if let IgnoredLimit::OfQueue(limit) = ignored {
+                *limit = self.limit(limit);
+            }
+        }
+        terms
+    }
+
+    /// A queue goes by its team's pseudonym, if it has jobs.
+    fn limit(&self, limit: &Limit) -> Limit {
+        Limit { queue: self.name("account", &limit.queue), kind: limit.kind.clone() }
     }
 
     fn script_notes(&self, notes: &[String]) -> Vec<String> {

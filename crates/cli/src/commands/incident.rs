@@ -242,7 +242,7 @@ fn benchmark(args: &RunArgs) -> Result<String, Failure> {
     };
     let given = tasks.iter().map(answer).collect::<Result<Vec<_>, _>>()?;
     drop(journal);
-    if let Some(file) = &output {
+    if let Some(file) = output.filter(|_| given.iter().any(Option::is_some)) {
         file.replace(answers::write(&tasks, &given))?;
     }
     Ok(incident_scores::page(&incidents, Some((&tasks, &given)), args.json))

@@ -68,7 +68,8 @@ pub(crate) fn write(tasks: &[Task<'_>], answers: &[Option<Answer>]) -> String {
 
 /// Whether a file that starts with `head` came from `incident run`, which always writes the seed.
 pub(crate) fn is_written(head: &str) -> bool {
-    head.lines().next().is_some_and(|line| line.contains("\"seed\"") && Line::parse(line).is_ok())
+    let is_torn = head.starts_with("{\"component\":") && !head.contains('\n') && !head.ends_with('}');
+    is_torn || head.lines().next().is_some_and(|line| line.contains("\"seed\"") && Line::parse(line).is_ok())
 }
 
 /// The answer to each task, where there is one.

@@ -60,6 +60,10 @@ impl<'a> Journal<'a> {
             return Ok(line.answer.clone());
         }
         let answer = ask()?;
+        // An agent that can't even start must not erase an earlier run's answers.
+        if answer.is_none() && self.length == 0 {
+            return Ok(None);
+        }
         let line = answers::line(task, answer.as_ref(), Some(&self.run));
         self.append(&line).map_err(|source| self.output.failed(source))?;
         Ok(answer)

@@ -11,7 +11,7 @@ use crate::common::{scratch, switchyard};
 fn queue(team: &str) -> String {
     format!(
         "apiVersion: scheduling.volcano.sh/v1beta1\nkind: Queue\nmetadata:\n  name: {MARKER}{team}\n  \
-        annotations: {{owner: {MARKER}}}\nspec:\n  weight: 1\n"
+        annotations: {{owner: {MARKER}}}\nspec:\n  weight: 1\n  capability: {{cpu: 512}}\n"
     )
 }
 
@@ -38,11 +38,12 @@ fn assert_unmarked(text: &str) {
 fn the_reports_of_the_command() {
     let [jobs, conf, queues] = inputs("command");
     let (report, other_conf) = (scratch("unmarked.html"), format!("slurm-conf={conf}"));
-    let questions: [&[&str]; 4] = [
+    let questions: [&[&str]; 5] = [
         &["--slurm-conf", &conf, "--policies", "fcfs,easy"],
         &["--slurm-conf", &conf, "--what-if", "nodes=-4"],
         &["--nodes", "12", "--cpus", "64", "--gpus", "8", "--policies", "easy", "--what-if", &other_conf],
         &["--nodes", "16", "--cpus", "64", "--gpus", "8", "--queues", &queues, "--policies", "volcano,fcfs"],
+        &["--slurm-conf", &conf, "--queues", &queues, "--policies", "volcano,kai"],
     ];
     for question in questions {
         let said = switchyard(&[&["compare", &jobs, "--html", report.to_str().unwrap()], question].concat());

@@ -170,7 +170,8 @@ BEGIN {
   kinds["Reservation"] = kinds["ReservationName"] = "reservation"
   NUMBER = "^(UNLIMITED|INFINITE|NONE|None|Unknown|Partition_Limit|parent|YES|Yes|NO|No|[-0-9:.,*/_%@+]+([KMGTP][-0-9:]*)?)"
   shape("State JobState", "^[-A-Z_+*~#!%$@^]+")
-  shape("Reason", "^(Job.s_(account|QOS)_not_permitted|[A-Za-z]+)")
+  shape("Reason", "^(Job.s_(account|QOS)_not_permitted|(launch|user_env_retrieval)_failed_requeued_held|" \
+    "job_requeued_in_held_state|Nodes_required_for_job_are_DOWN|[A-Z][A-Za-z]+)")
   shape("Flags PreemptMode OverSubscribe Exclusive SelectTypeParameters", "^[A-Za-z0-9_,:=]+")
   shape("Dependency", "^((after[a-z]*|singleton)[0-9:_*+]*([(](unfulfilled|failed)[)])?[,?]?)+")
   # These hold the names that -a keeps.

@@ -34,8 +34,13 @@ fn look_up(word: &str, fleet: Result<&Fleet, &str>) -> Result<Option<Spelling>, 
         return Ok(None);
     }
     let nodes = fleet.map(Fleet::nodes);
-    let named = nodes.unwrap_or_default().iter().find(|node| *node.name == *word);
-    if let Some(index) = word.parse().ok().or(named.map(|node| node.id.0)) {
+    let mut named = nodes.unwrap_or_default().iter().filter(|node| *node.name == *word).map(|node| node.id.0);
+    if let Some(index) = named.next().or_else(|| word.parse().ok()) {
+        if named.next().is_some() {
+            return Err(format!(
+                "several nodes are called \"{word}\"; write the index of the one that you mean"
+            ));
+        }
         return Ok(Some(Spelling::Index(index)));
     }
     let known = match nodes? {
@@ -49,8 +54,8 @@ fn look_up(word: &str, fleet: Result<&Fleet, &str>) -> Result<Option<Spelling>, 
 fn spell(word: &str, fleet: Option<&Fleet>) -> Option<Spelling> {
     let node = indexed_node(word)?;
     let name = fleet.and_then(|fleet| fleet.node(node)).map(|node| &*node.name);
-    let usable =
-        name.filter(|name| !is_reserved(name) && name.parse::<u32>().is_err() && !name.contains([' ', '>']));
+    let means_node = |name: &&str| matches!(look_up(name, fleet.ok_or(NO_FLEET)), Ok(Some(_)));
+    let usable = name.filter(means_node).filter(|name| !name.contains([' ', '>']));
     Some(usable.map_or(Spelling::Index(node.0), |name| Spelling::Name(name.to_owned())))
 }
 
@@ -132,7 +137,7 @@ pub fn padding_warning(file: &str) -> Option<String> {
 fn refuse_padding(word: &str) -> Result<Option<Spelling>, String> {
     match indexed_node(word).filter(|node| word.starts_with("n0") && Endpoint::Node(*node).word() != word) {
         Some(_) => Err(format!(
-            "to call a node by its name, such as \"{word}\", set `version` to {SCENARIO_VERSION}"
+            "to call a node by its name, such as \"{word}\", set `version` to {SCENARIO_VERSION} and rename the other nodes too, since \"n0\" is the first one here"
         )),
         None => Ok(None),
     }

@@ -33,13 +33,22 @@ fn a_name_means_the_node_that_has_it() {
 }
 
 #[test]
+fn a_name_may_be_a_number_but_must_be_unique() {
+    assert_eq!([killed(3, &[("10", 4)], "102"), killed(3, &[("10", 4)], 2)], [1, 2].map(Ok));
+    let twins = &[("n", 2), ("n", 2)];
+    assert!(killed(3, twins, "n1").unwrap_err().contains("several nodes"));
+    let scenario = read(3, twins, &json!({"crash_node": 2})).unwrap();
+    assert_eq!(Scenario::from_json(&scenario.to_json()).unwrap(), scenario);
+}
+
+#[test]
 fn earlier_versions_keep_their_meaning() {
     let twelve = &[("n", 12)];
     assert_eq!(
         [killed(2, twelve, "n11"), killed(1, twelve, "n11"), killed(1, twelve, "n03")],
         [11, 11, 3].map(Ok)
     );
-    assert!(killed(2, twelve, "n03").unwrap_err().ends_with("set `version` to 3"));
+    assert!(killed(2, twelve, "n03").unwrap_err().contains("set `version` to 3"));
 }
 
 #[test]

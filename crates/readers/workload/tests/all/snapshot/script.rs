@@ -87,6 +87,17 @@ fn a_name_that_slurm_adds_to_any_other_value_is_dropped() {
 }
 
 #[test]
+fn only_the_reasons_of_slurm_are_kept() {
+    for (reason, kept) in
+        [("launch_failed_requeued_held", "launch_failed_requeued_held"), ("secret_asked", "")]
+    {
+        let reasons = format!(r#"jobs_() {{ sed 's/Reason=[^ ]*/Reason={reason}/' "$FILES/jobs.txt"; }}"#);
+        let (_, text) = run("reasons", &reasons, &["-a"]);
+        assert!(text.contains(&format!(" Reason={kept} ")), "{text}");
+    }
+}
+
+#[test]
 fn the_fields_of_newer_releases_are_kept() {
     let newer = r#"jobs_() { awk '{ sub(/TimeMin=N.A/, "TimeMin=00:02:00"); sub(/JobName=.*/, "& SLUID=s0A"); print }
         /StdOut=/ { print "   SegmentSize=8" }' "$FILES/jobs.txt"; }"#;
