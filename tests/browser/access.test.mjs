@@ -58,7 +58,7 @@ test('regions come in reading order, and every control of every tab has a name',
   assert.deepEqual(regions, ['Navigation', 'What is happening', 'Queue', 'Metrics', 'Timeline', 'Actions', 'Scene']);
   assert.equal(first.find((node) => node.name === 'Kill the leader')?.is.keyshortcuts, 'K');
   await activate(visited, 'button', 'Details');
-  for (const tab of ['Metrics', 'Raft', 'All 30 invariants hold', 'Events', 'Terminal', 'Jobs', 'Schedule']) {
+  for (const tab of ['Metrics', 'Raft', 'All 31 invariants hold', 'Events', 'Terminal', 'Jobs', 'Schedule']) {
     await activate(visited, 'button', tab);
     const nodes = await tree(visited);
     assert.ok(nodes.some((node) => node.is.pressed === 'true' && node.name === tab), `${tab} is open`);

@@ -140,6 +140,10 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
     'c/work.html': file.replace('李明', '王'),
     'd/essay.pdf': '%PDF',
   }));
+  await teacher.sees('a lab in them isn\'t built in');
+  await teacher.click('Add the assignment');
+  await teacher.field('Link').fill(link);
+  await teacher.click('Grade');
   await teacher.sees('week-1.zip has 3 submissions from 2 students');
   await teacher.sees('week/c/work.html: The file was changed');
   await teacher.sees('week/d/essay.pdf: This file isn\'t a submission');

@@ -108,7 +108,7 @@ test('a hero', async (t) => {
     for (const [x, y] of [PLACES['node:13'], PLACES[`replica:${leader}`]]) await page.mouse.click(box.x + x * box.width, box.y + y * box.height + 6);
     await untilLink(page, /crash_node:n14,600:crash_replica/);
     await yard.evaluate((yard) => yard.play());
-    await untilLink(page, /restart_node:n13,.*restart_replica/);
+    await untilLink(page, /restart_node:n14,.*restart_replica/);
     await page.waitForFunction(() => Object(document.querySelector('switch-yard')?.current).leader);
   });
 

@@ -44,7 +44,7 @@ test('the address is clean until the visitor acts, follows without history, and 
   await visited.until('the new link', (state) => state.seed === 5 && state.now_micros === 20e6);
   await page.goBack();
   await visited.until('the old link', (state) => state.digest === before.digest);
-  for (const [hash, said] of [['v=2', 'newer version of Switchyard'], ['policy=best', 'unknown policy']]) {
+  for (const [hash, said] of [['v=3', 'newer version of Switchyard'], ['policy=best', 'unknown policy']]) {
     await page.evaluate((hash) => { location.hash = hash; }, hash);
     await page.locator('#notice').getByText(said).waitFor({ state: 'attached' });
     assert.equal(await page.evaluate(() => location.hash), `#${link}`);
@@ -61,7 +61,7 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   const link = await linkOf(visited);
   assert.equal(link, 'v=2&lab=backfill&seed=5&step=act&path=n,a2');
 
-  const compared = 'v=1&lab=backfill&questions=0&t=60&paused=1&compare=easy,fcfs&compare_limits=exact&tab=compare';
+  const compared = 'v=2&lab=backfill&questions=0&t=60&paused=1&compare=easy,fcfs&compare_limits=exact&tab=compare';
   assert.equal((await openLink(visited, compared)).lab, null);
   const { compare } = await visited.until('the results', (state) => state.compare.stage === 'done');
   assert.match(compare.command, /--policies easy,fcfs/);
@@ -98,7 +98,7 @@ test('a far moment shows progress in place of the first screen, and can be stopp
 
 test('Restart keeps all of a link, and a comparison on the default cluster comes back', FULL, async (t) => {
   const visited = await visitReady(t);
-  for (const link of ['v=1&policy=fcfs&lease=100&t=30&paused=1', 'v=1&from=7200&from_limits=exact&t=7200&paused=1']) {
+  for (const link of ['v=2&policy=fcfs&lease=100&t=30&paused=1', 'v=2&from=7200&from_limits=exact&t=7200&paused=1']) {
     const { digest } = await openLink(visited, link);
     await visited.act({ kill: { node: 5 } });
     await visited.until('the act', (state) => !state.nodes[5].up);
@@ -106,7 +106,7 @@ test('Restart keeps all of a link, and a comparison on the default cluster comes
     assert.equal((await visited.until('the start', (state) => state.nodes[5].up && !state.playing)).digest, digest);
     assert.equal(await linkOf(visited), link);
   }
-  const compared = 'v=1&lab=backfill&questions=0&t=60&paused=1&compare=easy,fcfs&compare_yard=1&results=0&tab=compare';
+  const compared = 'v=2&lab=backfill&questions=0&t=60&paused=1&compare=easy,fcfs&compare_yard=1&results=0&tab=compare';
   await openLink(visited, compared);
   await opened(visited);
   assert.equal(await linkOf(visited), compared);
@@ -206,7 +206,7 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   const { page } = visited;
   assert.match((await page.textContent('#notice')) ?? '', /newer version of Switchyard/);
   assert.equal((await visited.state()).seed, 56);
-  const link = 'v=1&t=30&paused=1&tab=raft&sel=node:1&cam=-23,29.5,2.5,0,1,0';
+  const link = 'v=2&t=30&paused=1&tab=raft&sel=node:1&cam=-23,29.5,2.5,0,1,0';
   await openLink(visited, link);
   for (const name of ['Menu', 'Share or export']) await visited.tapControl(name);
   await page.getByRole('button', { name: 'Send…' }).tap();

@@ -231,7 +231,7 @@ test('a conversation with a host', async (t) => {
     for (const far of [request('seek', { t: 2_592_000 }), request('setState', { link: 't=1e99' })]) {
       await talk.send([far]);
       assertHas(await talk.ask('getState'), { seeking: true });
-      assertHas(await talk.ask('setState', { link: 'v=2' }), { code: 'link' });
+      assertHas(await talk.ask('setState', { link: 'v=3' }), { code: 'link' });
       assertHas(await talk.ask('getState'), { seeking: false, nodes: 64 });
     }
   });

@@ -39,13 +39,13 @@ test('the hardware presets are valid, and a mistake in one is found', () => {
 
 test('a mistake is found at its place', () => {
   for (const [page, right, wrong, place] of [
-    ['reference/scenario.md', '"version": 2', '"version": 3', 'data/version'],
-    ['reference/scenario.md', '"version": 2', '"version": 2, "replicas": 8', 'data/replicas'],
+    ['reference/scenario.md', '"version": 3', '"version": 4', 'data/version'],
+    ['reference/scenario.md', '"version": 3', '"version": 3, "replicas": 8', 'data/replicas'],
     ['reference/scenario.md', '"name": "A node dies",', '', "property 'name'"],
     ['reference/scenario.md', '"gpus"', '"gpu"', 'classes/0/node'],
     ['reference/scenario.md', '"nodes": 2', '"nodes": 0', 'jobs/0/nodes'],
     ['reference/scenario.md', '"30 s"', '"30 seconds"', 'interventions/0/at'],
-    ['reference/scenario.md', '"n1"', '"A"', 'do/crash_node'],
+    ['reference/scenario.md', '"n1"', 'true', 'do/crash_node'],
     ['reference/scenario.md', '"n1"', '"n1", "restart_node": "n1"', 'interventions/0/do'],
     ['reference/scenario.md', '"crash_node": "n1"', '"cut_link": "A to B"', 'do/cut_link'],
     ['reference/scenario.md', '"finished": 1', '"breaks": "everything"', 'that/breaks'],

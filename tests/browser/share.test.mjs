@@ -14,7 +14,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const STATE = 'v=1&nodes=8&t=900&paused=1';
+const STATE = 'v=2&nodes=8&t=900&paused=1';
 const settings = /** @type {const} */ ({ reducedMotion: 'reduce' });
 const jobColor = (/** @type {import('playwright-core').Page} */ page) => page.locator('.fill-running').first().evaluate((shape) => getComputedStyle(shape).fill);
 
