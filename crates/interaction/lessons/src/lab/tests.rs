@@ -282,11 +282,12 @@ fn errors_give_a_location_and_a_fix() {
         ("{\"job\": 1}", "{\"node\": 4}", "step \"guess\"", "no node 4; choose one from 0 to 3"),
         ("violations == 0", "violations == 1", "step \"why\"", "fix the condition"),
         ("\"start_at\": \"30 s\"", "\"start_at\": \"900 d\"", "step \"guess\"", "shorten it"),
-        ("\"count\": 4", "\"count\": 4000", "scenario", "256 nodes"),
     ] {
         let said = play(&documented_lab().replace(old, new)).unwrap_err();
         assert!(said.starts_with(place) && said.contains(remedy), "{new}: {said}");
     }
+    let huge = documented_lab().replace("\"n1\"", "0").replace("\"count\": 4", "\"count\": 4000000");
+    assert!(play(&huge).is_err_and(|said| said.starts_with("scenario") && said.contains("256 nodes")));
     assert!(LabList::path_of("../index").is_err());
 }
 
