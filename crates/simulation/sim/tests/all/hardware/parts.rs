@@ -145,8 +145,10 @@ fn a_part_that_does_not_exist_is_refused() {
 fn a_fault_after_a_job_has_ended_unreported_costs_it_nothing() {
     let useful = |faults: &[Value]| {
         let job = json!({"nodes": 1, "runs": "100 s", "limit": "1000 s", "profile": "data-parallel"});
-        let mut world =
-            world_at(90, json!({"hardware": "dgx-h100", "nodes": 2, "workload": {"jobs": [job]}}));
+        let mut world = world_at(
+            90,
+            json!({"hardware": "dgx-h100", "nodes": 2, "timing": {"lease_micros": 300_000_000}, "workload": {"jobs": [job]}}),
+        );
         apply(&mut world, json!({"partition": ["n0"]})).unwrap();
         for command in faults.iter().chain([&json!("heal")]) {
             pass(&mut world, 60 / faults.len().max(1) as u64);
