@@ -119,7 +119,10 @@ function watchDialogs() {
   });
   observer.observe(document.body, { childList: true });
   observer.observe(document.documentElement, { subtree: true, attributeFilter: ['open'] });
-  addEventListener('popstate', () => dialogs.at(-1)?.close());
+  addEventListener('popstate', ({ state }) => {
+    // A link that was pasted has no state. It may belong to the assignment whose dialog is open.
+    if (state || dialogs.at(-1)?.id !== 'classroom') dialogs.at(-1)?.close();
+  });
 }
 
 export function watchHistory() {
