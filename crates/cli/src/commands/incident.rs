@@ -242,7 +242,16 @@ fn benchmark(args: &RunArgs) -> Result<String, Failure> {
     };
     let given = tasks.iter().map(answer).collect::<Result<Vec<_>, _>>()?;
     drop(journal);
-    if let Some(file) = output.filter(|_| given.iter().any(Option::is_some)) {
+    if let Some(file) = &output {
+        if given.iter().all(Option::is_none)
+            && file.path().metadata().is_ok_and(|old| old.len() > 0)
+            && !file.is_stream()
+        {
+            return Err(Failure::Incident(format!(
+                "no task got an answer, so {} still has its earlier answers",
+                file.path().display()
+            )));
+        }
         file.replace(answers::write(&tasks, &given))?;
     }
     Ok(incident_scores::page(&incidents, Some((&tasks, &given)), args.json))

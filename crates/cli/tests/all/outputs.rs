@@ -162,7 +162,7 @@ END
         $run --config A -- sh agent.sh; echo $?
         $run -- sh agent.sh > /dev/null; echo $? $(wc -l < a.jsonl) $(wc -l < calls) $(grep -c unfinished a.jsonl)
         $run -- sh agent.sh > /dev/null; echo $(wc -l < calls)
-        $run -- sh no-such-agent.sh > /dev/null; echo $(wc -l < a.jsonl)"#;
+        $run -- sh no-such-agent.sh > /dev/null || echo $(wc -l < a.jsonl)"#;
     assert_eq!(shell("resume", script), "130 1\n0\n2\n0 3 4 0\n7\n3\n");
 }
 
