@@ -95,7 +95,7 @@ fn apply_act(world: &mut World, act: &Act) -> Result<Option<String>, IntentError
     let (open_node, may_move_camera) =
         (page.open_node(), !page.is_in_lesson() && page.options.controls != Controls::None);
     // A click opens a node instead of selecting it, but it is still the one that the visitor means.
-    if matches!(act, Act::KillNode { .. } | Act::KillOrRestartSelected) && page.selection().is_empty() {
+    if matches!(act, Act::Inject { .. } | Act::KillOrRestartSelected) && page.selection().is_empty() {
         world.navigate(Navigate::Preselect(open_node.map(Thing::Node)));
     }
     let selection = world.resource::<Page>().selection();

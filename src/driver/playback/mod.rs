@@ -259,10 +259,8 @@ impl Playback {
 
     /// Slows down until the requeue if the last action has killed or cut off nodes.
     pub(super) fn pace_the_lease(&mut self, world: &World) {
-        let silences_nodes = world.interventions().last().is_some_and(|last| match &last.command {
-            Command::Partition(side) => side.iter().any(|host| !matches!(host, Endpoint::Replica(_))),
-            command => matches!(command, Command::CrashNode(_)),
-        });
+        let silenced = world.interventions().last().map(|last| last.command.silenced(world));
+        let silences_nodes = silenced.into_iter().flatten().any(|host| host.node().is_some());
         let (now, lease) = (world.now(), world.timing().lease());
         // The leader waits a little longer than the lease, to allow for clock drift.
         let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50);

@@ -6,7 +6,6 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
 use switchyard_raft::Role;
 use switchyard_sim::{Command, Endpoint, Event, JobRecord, JobState, Op, StretchKind, World};
-use switchyard_view::backfill_gap::BarKind;
 use switchyard_view::captions::{Anchor, Topic};
 
 use super::oracle::Oracle;
@@ -57,7 +56,7 @@ const CONTROL_PLANE: &[Claim] = &[
     ("no new job can start", |o, _| o.leader().is_none()),
     ("only * can vote", |o, w| o.replicas_up().count() == count(w[0])),
     ("all * ha* stopped", |o, _| training_nodes(o).is_empty()),
-    ("the network has healed", |o, _| o.world.network().partitions().is_empty()),
+    ("the network be repaired", |o, _| o.world.network().partitions().is_empty()),
     ("the logs disagree", |o, _| {
         let logs = o.world.replicas().iter().filter_map(|replica| Some(replica.raft()?.log()));
         let mut pairs = logs.clone().flat_map(|one| logs.clone().map(move |other| (one, other)));
@@ -87,6 +86,8 @@ const CONTROL_PLANE: &[Claim] = &[
 ];
 
 const NODES: &[Claim] = &[
+    ("the login host be cut off", |o, _| !o.reaches(o.leader().unwrap(), Endpoint::Login)),
+    ("no jobs can be submitted", |o, _| !o.reaches(o.leader().unwrap(), Endpoint::Login)),
     ("* be down", |o, w| names(o, w[0], &o.down())),
     ("* be cut off*", |o, w| names(o, w[0], &o.cut_off())),
     ("* cut off", |o, w| names(o, w[0], &o.cut_off())),
@@ -187,11 +188,9 @@ const SCHEDULING: &[Claim] = &[
     ("teams can take their quota back", |o, _| reclaims(o)),
     ("borrowed gpus stay borrowed", |o, _| !reclaims(o)),
     ("job * skipped ahead*", |o, w| {
-        let mut bars = o.page.gap.iter().flat_map(|gap| &gap.rows).filter_map(|row| row.bar.as_ref());
+        let mut blocks = o.page.gap.iter().filter(|gap| gap.is_filled).flat_map(|gap| &gap.blocks);
         let job = job(o, w[0]);
-        job.backfilled
-            && job.state == JobState::Running
-            && bars.any(|bar| bar.kind == BarKind::Backfilled && count(&bar.name) == count(w[0]))
+        job.backfilled && job.state == JobState::Running && blocks.any(|block| block.job == job.spec.id)
     }),
     ("that won't delay job *'s reservation", |o, w| {
         o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id
@@ -199,8 +198,23 @@ const SCHEDULING: &[Claim] = &[
     ("job * be first in the queue", |o, w| {
         o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id
     }),
-    ("by *, * job* pending", |o, w| pending_at(o.world, w[0]) == count(w[1])),
-    ("*, * would have been", |o, w| pending_at(o.baseline.unwrap(), &o.caption.title) == count(w[1])),
+    ("*no job may pass job *", |o, w| {
+        let starting = |job: &JobId| o.world.plan().unwrap().starts.iter().any(|start| start.job == *job);
+        let first = o.world.plan().unwrap().waiting.iter().map(|one| one.job).find(|job| !starting(job));
+        !o.world.setting().backfill && first == Some(job(o, w[1]).spec.id)
+    }),
+    ("gpus sit idle*", |o, _| o.world.busy_units() < o.world.units()),
+    ("it needs * whole node*", |o, w| {
+        let nodes = if w[0] == "a" { 1 } else { count(w[0]) };
+        job(o, &o.caption.title).spec.shape.total().gpus as usize == 8 * nodes
+    }),
+    ("it needs * on one node", |o, w| {
+        job(o, &o.caption.title).spec.shape.total().gpus as usize == count(w[0])
+    }),
+    ("jobs have waited * than *", |o, w| {
+        (waited(o.world) > waited(o.baseline.unwrap())) == (w[0] == "longer")
+    }),
+    ("jobs have waited about as long as *", |o, _| o.baseline.is_some()),
     ("* jobs have failed than *", |o, w| {
         let [own, other] = [o.world, o.baseline.unwrap()].map(|world| world.ledger().jobs.failed);
         // The other run may be a moment behind.
@@ -313,11 +327,7 @@ fn numbers(oracle: &Oracle<'_>) -> Result<(), String> {
         same("nodes down", &down.to_string(), oracle.down().len() as f64, 0.0)?;
     }
     if let Some(note) = &metrics.pending.note {
-        let is_waiting = |op: &&Op| {
-            matches!(op, Op::Submit(job) if world.cluster_state().job(job.id).is_none()
-                && world.now().since(job.submit).as_secs_f64() >= 1.0)
-        };
-        same("not accepted", note, world.login().asked().filter(is_waiting).count() as f64, 0.0)?;
+        same("not accepted", note, unaccepted(world) as f64, 0.0)?;
     }
     match &metrics.cost {
         Some(cost) if cost.label == "Lost work" && !is_about(&cost.value, total_loss(oracle)) => {
@@ -379,7 +389,12 @@ fn training_nodes(oracle: &Oracle<'_>) -> BTreeSet<NodeId> {
 }
 
 fn has_fault(oracle: &Oracle<'_>, words: &[&str]) -> bool {
-    oracle.world.operations().active().iter().any(|outage| outage.fault.node == Some(node(oracle, words[1])))
+    oracle
+        .world
+        .all_faults()
+        .active()
+        .iter()
+        .any(|outage| outage.fault.target.node() == Some(node(oracle, words[1])))
 }
 
 pub(super) fn job<'a>(oracle: &Oracle<'a>, name: &str) -> &'a JobRecord {
@@ -434,12 +449,20 @@ fn total_loss(oracle: &Oracle<'_>) -> f64 {
 
 fn pending(world: &World) -> usize {
     world.cluster_state().jobs().values().filter(|job| job.state == JobState::Pending).count()
+        + unaccepted(world)
 }
 
-/// The number of pending jobs at the start of the minute that the text names.
-fn pending_at(world: &World, text: &str) -> usize {
-    let mut minutes = world.samples().iter().filter(|sample| sample.at.as_micros() % 60_000_000 == 0);
-    minutes.rfind(|sample| is_at(text, sample.at)).unwrap().pending as usize
+fn unaccepted(world: &World) -> usize {
+    let is_waiting = |op: &&Op| {
+        matches!(op, Op::Submit(job) if world.cluster_state().job(job.id).is_none()
+            && world.now().since(job.submit).as_secs_f64() >= 1.0)
+    };
+    world.login().asked().filter(is_waiting).count()
+}
+
+/// The area under the queue's length, in samples.
+fn waited(world: &World) -> u32 {
+    world.samples().iter().map(|sample| sample.pending + sample.unaccepted).sum()
 }
 
 /// All the nodes that the note which begins with these words may point at.

@@ -85,8 +85,9 @@ fn noted<'a>(oracle: &Oracle<'a>, text: &str) -> impl Iterator<Item = &'a [NodeI
 }
 
 pub(super) fn has_failed(oracle: &Oracle<'_>, nodes: &[NodeId]) -> bool {
-    let mut faults = oracle.world.operations().active().iter().map(|outage| &outage.fault);
-    faults.any(|fault| fault.kind == FaultKind::NvSwitchFailed && nodes.contains(&fault.node.unwrap()))
+    let mut faults = oracle.world.all_faults().active().iter().map(|outage| &outage.fault);
+    faults
+        .any(|fault| fault.kind == FaultKind::NvSwitchFailed && nodes.contains(&fault.target.node().unwrap()))
 }
 
 fn idle(oracle: &Oracle<'_>, nodes: &[NodeId]) -> usize {

@@ -19,7 +19,7 @@ use super::reading::{count, is_about};
 use crate::navigation::link::switchyard_link;
 
 pub(super) const CLAIMS: &[Claim] = &[
-    ("which failure stops jobs from starting?", |o, _| o.world.operations().active().is_empty()),
+    ("which failure stops jobs from starting?", |o, _| o.world.all_faults().active().is_empty()),
     ("the storage has stalled", |o, _| hangs(o, "ssh dbd df")),
     ("how far will that spread?", |o, _| !hangs(o, "sacct -j 1")),
     ("accounting be stuck", |o, _| hangs(o, "sacct -j 1")),
@@ -59,7 +59,7 @@ fn hangs(oracle: &Oracle<'_>, line: &str) -> bool {
 }
 
 fn has_old_key(oracle: &Oracle<'_>) -> bool {
-    oracle.world.operations().active().iter().any(|outage| outage.fault.kind.word() == "stale_keys")
+    oracle.world.all_faults().active().iter().any(|outage| outage.fault.kind.word() == "stale_keys")
 }
 
 /// The reaper's verdicts of this kind, including those of earlier outages.

@@ -7,7 +7,11 @@ use super::files::File;
 const MOST_LINES: usize = 500;
 
 /// What no crate may name, except those that are listed with it.
-const DRAWING: [(&str, &[&str]); 2] = [("bevy", &["cluster3d", "hero"]), ("egui", &["drawing", "panels"])];
+const RESTRICTED: [(&str, &[&str]); 3] = [
+    ("bevy", &["cluster3d", "hero"]),
+    ("egui", &["drawing", "panels"]),
+    ("all_faults", &["sim", "terminal"]),
+];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     if !file.path.ends_with(".rs") {
@@ -36,7 +40,7 @@ fn check_shape(file: &File, findings: &mut Vec<Finding>) {
 
 fn check_names(file: &File, library: &str, findings: &mut Vec<Finding>) {
     for (number, line) in code_lines(&file.text) {
-        for (name, users) in DRAWING {
+        for (name, users) in RESTRICTED {
             if !users.contains(&library) && names(line, name) {
                 let says = format!("the {library} crate must not use `{name}`");
                 findings.push(Finding::new(file, number, says));

@@ -3,25 +3,20 @@
 use switchyard_fabric::Part;
 use switchyard_model::{Fleet, Names, Node, SharedSort};
 use switchyard_sim::World;
-use switchyard_sim::faults::{Component, Fault, FaultKind, Scope};
+use switchyard_sim::faults::{Component, Fault, FaultKind, Scope, Target};
 
 use crate::slots::Slots;
 use crate::thing::Thing;
 use crate::words::{capitalised, gpu_name, node_name, rack_name};
 
-/// The injected faults that are active and may be shown, oldest first.
-pub fn shown(world: &World) -> impl DoubleEndedIterator<Item = &Fault> {
-    world.operations().active().iter().map(|outage| &outage.fault).filter(|_| !world.has_hidden_faults())
-}
-
 /// The object in the scene that stands for its target. A power feed has none.
 pub const fn thing_of(fault: &Fault) -> Option<Thing> {
-    Some(match (fault, fault.kind.entry().component) {
-        (Fault { node: Some(node), .. }, _) => Thing::Node(*node),
-        (Fault { job: Some(job), .. }, _) => Thing::Job(*job),
-        (Fault { replica: Some(replica), .. }, _) => Thing::Replica(*replica),
-        (Fault { rack: Some(rack), .. }, _) => Thing::Leaf(*rack),
-        (Fault { feed: Some(_), .. }, _) => return None,
+    Some(match (&fault.target, fault.kind.entry().component) {
+        (target, _) if let Some(node) = target.node() => Thing::Node(node),
+        (&Target::Job(job), _) => Thing::Job(job),
+        (&Target::Replica(replica), _) => Thing::Replica(replica),
+        (&Target::Rack(rack), _) => Thing::Leaf(rack),
+        (Target::Feed(_), _) => return None,
         (_, Component::Storage) => Thing::Storage,
         (_, Component::Database) => Thing::Accounting,
         _ => Thing::Signal,
@@ -50,19 +45,19 @@ fn shares_nvswitches(fleet: &Fleet, node: &Node) -> bool {
 }
 
 fn target_name(fleet: &Fleet, names: &Names, fault: &Fault) -> Option<String> {
-    if let Some(part) = fault.part().filter(|_| fault.gpu.is_none()) {
-        return Some(part_name(fleet, part));
-    }
-    Some(match fault {
-        Fault { node: Some(node), gpu: Some(gpu), .. } => gpu_name(fleet, *node, *gpu),
-        Fault { node: Some(node), .. } => node_name(fleet, *node),
-        Fault { job: Some(job), .. } => names.job_phrase(*job),
-        Fault { account: Some(account), .. } => format!("account {account}"),
-        Fault { replica: Some(replica), .. } => replica.letter().to_string(),
-        Fault { rack: Some(rack), .. } => rack_name(*rack),
-        Fault { feed: Some(feed), .. } => (u64::from(*feed) + 1).to_string(),
-        _ if fault.kind.scope() == Scope::AnyNodes => "all nodes".to_owned(),
-        _ => return None,
+    Some(match fault.target {
+        Target::Gpu(node, gpu) => gpu_name(fleet, node, gpu),
+        Target::NvSwitch(..) | Target::Nic(..) | Target::Leaf(_) | Target::Spine(_) => {
+            part_name(fleet, fault.part()?)
+        }
+        Target::Node(node) => node_name(fleet, node),
+        Target::Job(job) => names.job_phrase(job),
+        Target::Account(ref account) => format!("account {account}"),
+        Target::Replica(replica) => replica.letter().to_string(),
+        Target::Rack(rack) => rack_name(rack),
+        Target::Feed(feed) => (u64::from(feed) + 1).to_string(),
+        Target::Cluster if fault.kind.scope() == Scope::AnyNodes => "all nodes".to_owned(),
+        Target::Cluster => return None,
     })
 }
 
@@ -77,7 +72,7 @@ pub(crate) fn filled(fleet: &Fleet, names: &Names, fault: &Fault, template: &str
         .replace("{fault}", if target.is_some() { "{name} ({target})" } else { "{name}" })
         .replace("{name}", entry.name)
         .replace("{about}", entry.about)
-        .replace("{gpu}", &fault.gpu.unwrap_or_default().to_string())
+        .replace("{gpu}", &fault.target.number().unwrap_or_default().to_string())
         .replace("{target}", &target.unwrap_or_default())
 }
 
@@ -87,29 +82,29 @@ pub fn offered(world: &World, thing: Thing, announced: bool) -> Vec<Fault> {
         FaultKind::CATALOG.iter().filter(|kind| kind.entry().in_menu && kind.entry().announced == announced);
     let mut faults: Vec<Fault> = kinds.filter_map(|kind| aimed_at(world, *kind, thing)).collect();
     // A job's own faults come before those of its account.
-    faults.shared_sort_by_key(|fault| fault.account.is_some());
+    faults.shared_sort_by_key(|fault| fault.kind.scope() == Scope::Account);
     faults
 }
 
+/// The fault of this kind in `thing`, if it can have one.
 fn aimed_at(world: &World, kind: FaultKind, thing: Thing) -> Option<Fault> {
-    let mut fault = Fault::new(kind);
-    match (kind.scope(), thing) {
-        (Scope::Node | Scope::AnyNodes | Scope::Host, Thing::Node(node)) => fault.node = Some(node),
+    let target = match (kind.scope(), thing) {
+        (Scope::Node | Scope::AnyNodes | Scope::Host, Thing::Node(node)) => Target::Node(node),
         (Scope::Gpu, Thing::Slot(node, slot)) => {
-            (fault.node, fault.gpu) = (Some(node), Slots::of(world, node).units(slot).first().copied());
+            Target::Gpu(node, *Slots::of(world, node).units(slot).first()?)
         }
-        (Scope::Job, Thing::Job(job)) => fault.job = Some(job),
-        (Scope::Account, Thing::Job(job)) => fault.account = Some(world.job(job)?.spec.account.clone()),
-        (Scope::Replica | Scope::Host, Thing::Replica(replica)) => fault.replica = Some(replica),
-        (Scope::Rack, Thing::Rack(rack)) => fault.rack = Some(rack),
-        (Scope::Feed, Thing::Rack(rack)) => fault.feed = Some(world.network().hosts().feed_of(rack)),
-        (Scope::Cluster, _) if thing_of(&fault) == Some(thing) => {}
+        (Scope::Job, Thing::Job(job)) => Target::Job(job),
+        (Scope::Account, Thing::Job(job)) => Target::Account(world.job(job)?.spec.account.clone()),
+        (Scope::Replica | Scope::Host, Thing::Replica(replica)) => Target::Replica(replica),
+        (Scope::Rack, Thing::Rack(rack)) => Target::Rack(rack),
+        (Scope::Feed, Thing::Rack(rack)) => Target::Feed(world.network().hosts().feed_of(rack)),
+        (Scope::Cluster, _) if thing_of(&Fault::new(kind)) == Some(thing) => Target::Cluster,
         _ => return None,
-    }
-    Some(fault)
+    };
+    Some(Fault { kind, target })
 }
 
 /// Whether the storage is read-only and faults are visible to the user.
 pub fn storage_looks_read_only(world: &World) -> bool {
-    world.storage_is_read_only() && !world.has_hidden_faults()
+    world.visible_faults().has(&Fault::new(FaultKind::StorageReadOnly))
 }

@@ -7,7 +7,7 @@ use switchyard_actions::pace;
 use switchyard_engine::sizes::page_scenario;
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_settings::cluster_plan::ClusterPlan;
-use switchyard_sim::{Command, Intervention, Scenario, World};
+use switchyard_sim::{Intervention, Scenario, World};
 
 use super::nodes::Spelling;
 use super::origin::{SEED, YARD_OPENS_AT};
@@ -90,12 +90,6 @@ impl SimpleLink {
     }
 }
 
-const fn switches_power(act: &Intervention) -> bool {
-    matches!(
-        act.command,
-        Command::CrashNode(_)
-            | Command::RestartNode(_)
-            | Command::CrashReplica(_)
-            | Command::RestartReplica(_)
-    )
+fn switches_power(act: &Intervention) -> bool {
+    act.command.switched_host().is_some()
 }

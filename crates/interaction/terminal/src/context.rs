@@ -91,7 +91,7 @@ impl<'a> Context<'a> {
 
     /// How many seconds a fault has been active on `node`, or cluster-wide for `None`.
     pub(super) fn lasted(&self, kind: FaultKind, node: Option<NodeId>) -> Option<i64> {
-        self.world.operations().since(kind, node).map(|since| self.now - second(since))
+        self.world.all_faults().since(kind, node).map(|since| self.now - second(since))
     }
 
     pub(super) fn not_simulated(&self, field: &str) {

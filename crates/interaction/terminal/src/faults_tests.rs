@@ -37,7 +37,7 @@ fn every_fault_is_injected_and_repaired_by_the_line_that_is_listed() {
         let line = enter(&mut world, "repair");
         assert_eq!(line, format!("repair {}{target}\n", kind.word()));
         assert_eq!(enter(&mut world, &line), "");
-        assert_eq!(world.operations().active(), []);
+        assert_eq!(world.all_faults().active(), []);
     }
     assert_eq!(enter(&mut busy(), "inject gpu_hot n2"), "usage: inject gpu_hot NODE GPU\n");
     assert!(enter(&mut busy(), "inject job_idle 9").starts_with("Job 9 does not exist."));

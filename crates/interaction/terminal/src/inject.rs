@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use switchyard_actions::words::node_name;
 use switchyard_model::JobId;
 use switchyard_sim::Command;
-use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Scope};
+use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Scope, Target};
 
 use super::context::Context;
 use super::options::Options;
@@ -45,26 +45,23 @@ fn fault(context: &Context<'_>, options: &Options<'_>) -> Result<Option<Fault>, 
     let kind = FaultKind::try_from((*word).to_owned())
         .map_err(|error| Complaint::new(format!("{}: {error}", options.tool)))?;
     let node = |name: &str| match context.nodes(name).as_deref() {
-        Ok(&[node]) => Ok(Some(node)),
+        Ok(&[node]) => Ok(node),
         _ => Err(options.invalid("node", name)),
     };
-    let index = |text: &str| options.number(text).map(|index| Some(index as u32));
-    let mut fault = Fault::new(kind);
-    match (kind.scope(), rest) {
-        (Scope::Cluster | Scope::AnyNodes, []) => {}
-        (Scope::Account, [account]) => fault.account = Some((*account).into()),
-        (Scope::Node | Scope::AnyNodes, [name]) => fault.node = node(name)?,
-        (Scope::Gpu, [name, gpu]) => {
-            (fault.node, fault.gpu) = (node(name)?, Some(options.number(gpu)?.min(999) as u32));
-        }
-        (Scope::NvSwitch, [name, chip]) => (fault.node, fault.nvswitch) = (node(name)?, index(chip)?),
-        (Scope::Nic, [name, nic]) => (fault.node, fault.nic) = (node(name)?, index(nic)?),
-        (Scope::Leaf, [leaf]) => fault.leaf = index(leaf)?,
-        (Scope::Spine, [spine]) => fault.spine = index(spine)?,
-        (Scope::Job, [job]) => fault.job = Some(JobId(job.parse().map_err(|_| options.invalid("job", job))?)),
+    let index = |text: &str| options.number(text).map(|index| index as u32);
+    let target = match (kind.scope(), rest) {
+        (Scope::Cluster | Scope::AnyNodes, []) => Target::Cluster,
+        (Scope::Account, [account]) => Target::Account((*account).into()),
+        (Scope::Node | Scope::AnyNodes, [name]) => Target::Node(node(name)?),
+        (Scope::Gpu, [name, gpu]) => Target::Gpu(node(name)?, options.number(gpu)?.min(999) as u32),
+        (Scope::NvSwitch, [name, chip]) => Target::NvSwitch(node(name)?, index(chip)?),
+        (Scope::Nic, [name, nic]) => Target::Nic(node(name)?, index(nic)?),
+        (Scope::Leaf, [leaf]) => Target::Leaf(index(leaf)?),
+        (Scope::Spine, [spine]) => Target::Spine(index(spine)?),
+        (Scope::Job, [job]) => Target::Job(JobId(job.parse().map_err(|_| options.invalid("job", job))?)),
         _ => return crate::misuse!("usage: {} {word}{}", options.tool, targets(kind)),
-    }
-    Ok(Some(fault))
+    };
+    Ok(Some(Fault { kind, target }))
 }
 
 fn give(context: &Context<'_>, command: Command) -> Printed {
@@ -86,16 +83,15 @@ pub(super) fn repair(context: &Context<'_>, options: &Options<'_>) -> Printed {
         return give(context, Command::Repair(fault));
     }
     let mut out = String::new();
-    for Fault { kind, node, gpu, job, account, nvswitch, nic, leaf, spine, .. } in
-        context.world.operations().active().iter().map(|outage| &outage.fault)
-    {
-        let node = node.map(|node| node_name(context.world.fleet(), node));
-        let named = [
-            node,
-            gpu.or(*nvswitch).or(*nic).or(*leaf).or(*spine).map(|index| index.to_string()),
-            job.map(|job| job.to_string()),
-            account.as_deref().map(str::to_owned),
-        ];
+    for Fault { kind, target } in context.world.visible_faults().active().iter().map(|outage| &outage.fault) {
+        let named = match target {
+            Target::Job(job) => [Some(job.to_string()), None],
+            Target::Account(account) => [Some(account.to_string()), None],
+            _ => [
+                target.node().map(|node| node_name(context.world.fleet(), node)),
+                target.number().map(|number| number.to_string()),
+            ],
+        };
         let _ = writeln!(
             out,
             "{}",

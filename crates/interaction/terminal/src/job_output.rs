@@ -62,7 +62,7 @@ pub(super) fn read(context: &Context<'_>, tool: &str, job: JobId) -> Printed {
     out += &match record.state {
         JobState::Finished(Outcome::Completed) => "done\n".to_owned(),
         JobState::Finished(Outcome::Failed) => {
-            let error = world.operations().outages().find_map(error_from);
+            let error = world.all_faults().iter().find_map(error_from);
             format!("{}\n", error.unwrap_or("srun: error: task 0: Exited with exit code 1"))
         }
         JobState::Finished(Outcome::TimeLimit) => cancelled(" DUE TO TIME LIMIT"),

@@ -49,7 +49,7 @@ pub(super) fn sdiag(context: &Context<'_>, _: &Options<'_>) -> Printed {
 /// The RPC statistics. A flood is attributed to the first job's user, and the times are fixed round numbers.
 fn calls(context: &Context<'_>) -> String {
     let world = context.world;
-    let floods = world.operations().outages().filter(|outage| outage.fault.kind == FaultKind::RpcFlood);
+    let floods = world.all_faults().iter().filter(|outage| outage.fault.kind == FaultKind::RpcFlood);
     let flooded: i64 =
         floods.map(|outage| outage.until.map_or(context.now, second) - second(outage.since) + 1).sum();
     let (polls, jobs) = (FLOOD_PER_SECOND / 2 * flooded, i64::from(world.submitted()));

@@ -8,7 +8,8 @@ use bevy::prelude::*;
 use serde::Deserialize;
 use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::Thing;
-use switchyard_sim::{Command, World};
+use switchyard_sim::faults::Phase;
+use switchyard_sim::{Endpoint, World};
 
 use crate::camera::{FreeRect, Projection};
 use crate::layout::pick::{bounds_of, pick};
@@ -82,9 +83,9 @@ impl Hero {
         run.played_secs += secs;
         let seen = std::mem::replace(&mut run.seen_actions, world.interventions().len());
         for action in world.interventions().iter().skip(seen) {
-            let (thing, secs) = match action.command {
-                Command::CrashNode(node) => (Thing::Node(node), NODE_DOWN_SECS),
-                Command::CrashReplica(id) => (Thing::Replica(id), REPLICA_DOWN_SECS),
+            let (thing, secs) = match action.command.switched_host() {
+                Some((Endpoint::Node(node), Phase::Begin)) => (Thing::Node(node), NODE_DOWN_SECS),
+                Some((Endpoint::Replica(id), Phase::Begin)) => (Thing::Replica(id), REPLICA_DOWN_SECS),
                 _ => continue,
             };
             run.repairs.push((thing, run.played_secs + secs));

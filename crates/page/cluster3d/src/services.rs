@@ -10,7 +10,7 @@ use crate::scene_state::{Service, ServiceKind, ServiceState};
 const FULL_PIPE: f32 = 32.0;
 
 fn has_fault(world: &World, thing: Thing) -> bool {
-    fault_display::shown(world).any(|fault| fault_display::thing_of(fault) == Some(thing))
+    world.visible_faults().active().iter().any(|outage| fault_display::thing_of(&outage.fault) == Some(thing))
 }
 
 /// The states of the storage and accounting services, in that order.

@@ -2,7 +2,6 @@
 
 use switchyard_actions::baseline::{BaselineView, Row, tally_hours_row, tally_row, tally_rows};
 use switchyard_actions::daemons::{daemon_name, sentence};
-use switchyard_actions::fault_display;
 use switchyard_actions::words::{capitalised, clock};
 use switchyard_model::{JobId, Price, SimDuration};
 use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Tally};
@@ -81,7 +80,7 @@ impl DaemonReport {
     pub fn of(world: &World, baseline: Option<&BaselineView>) -> Option<Self> {
         let operations = world.operations();
         let is_unused = Daemon::ALL.into_iter().all(|daemon| operations.mode(daemon) == Mode::Off);
-        if world.has_hidden_faults() || is_unused && operations.outages().next().is_none() {
+        if world.has_hidden_faults() || is_unused && !world.visible_faults().has_any_begun() {
             return None;
         }
         let other = baseline.map(|baseline| &baseline.courses()[1].tally);
@@ -110,7 +109,13 @@ pub fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
     let kinds = [FaultKind::JobIdle, FaultKind::GpuEcc, FaultKind::PortErrors, FaultKind::TelemetryMissing];
     let trial = |kind: FaultKind| {
         let name = capitalised(kind.entry().name);
-        if let Some(fault) = fault_display::shown(world).find(|fault| fault.kind == kind) {
+        if let Some(fault) = world
+            .visible_faults()
+            .active()
+            .iter()
+            .map(|outage| &outage.fault)
+            .find(|fault| fault.kind == kind)
+        {
             return Some((format!("Repair {}", kind.entry().name), vec![Command::Repair(fault.clone())]));
         }
         if kind == FaultKind::TelemetryMissing {

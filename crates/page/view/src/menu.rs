@@ -10,7 +10,7 @@ use switchyard_controls::resolve::resolve;
 use switchyard_controls::switch::SwitchView;
 use switchyard_fabric::Part;
 use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId, SimDuration};
-use switchyard_sim::faults::Phase;
+use switchyard_sim::faults::{Fault, Phase, Target};
 use switchyard_sim::{Command, DiskFault, Order, World};
 
 use crate::inspector::{Act, act, command_act, job_of, part};
@@ -156,13 +156,11 @@ fn of_gpus(world: &World, node: NodeId, title: String, gpus: &[u32]) -> MenuGrou
     let victim = sound().find(is_busy).or_else(|| sound().next());
     let victim = victim.or_else(|| gpus.clone().find(|gpu| faults.of(*gpu) == Some(GpuFault::MemoryError)));
     let (mut starts, mut repairs) = (Vec::new(), Vec::new());
-    for mut fault in fault_display::offered(world, Thing::Slot(node, 0), true) {
-        fault.gpu = victim;
-        starts.extend(fault.command(Phase::Begin));
-        repairs.extend(gpus.clone().find_map(|gpu| {
-            fault.gpu = Some(gpu);
-            fault.command(Phase::End).filter(|_| fault.is_active(world))
-        }));
+    for Fault { kind, .. } in fault_display::offered(world, Thing::Slot(node, 0), true) {
+        let on = |gpu| Fault { kind, target: Target::Gpu(node, gpu) };
+        starts.extend(victim.and_then(|gpu| on(gpu).command(Phase::Begin)));
+        let active = gpus.clone().map(on).find(|fault| world.visible_faults().has(fault));
+        repairs.extend(active.and_then(|fault| fault.command(Phase::End)));
     }
     command_group(world, title, starts.into_iter().chain(repairs))
 }

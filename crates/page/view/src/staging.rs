@@ -150,8 +150,7 @@ impl Attention<'_> {
 /// little room, so next to it they only appear for a job that a faulty part slows down, or in a lab.
 pub fn examined(world: &World, at: &Location) -> Option<Thing> {
     let is_slowed = |job| {
-        !world.has_hidden_faults()
-            && !world.operations().active().is_empty()
+        !world.visible_faults().active().is_empty()
             && world
                 .fabric()
                 .and_then(|fabric| fabric.traffic(job))

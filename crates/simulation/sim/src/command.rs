@@ -260,7 +260,7 @@ impl Command {
             Command::Order(Order::AddReplica(id) | Order::RemoveReplica(id) | Order::ReplaceReplica(id)) => {
                 vec![Endpoint::Replica(*id)]
             }
-            _ => self.fault().iter().map(|(fault, _)| fault.host()).collect(),
+            _ => self.fault().iter().map(|(fault, _)| fault.target.host()).collect(),
         }
     }
 }

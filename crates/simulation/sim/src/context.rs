@@ -385,7 +385,7 @@ impl SimContext {
 
     /// With stale keys, a node and the controller can't read each other's messages.
     fn is_rejected(&self, message: &InFlightMessage) -> bool {
-        self.operations.since(FaultKind::StaleKeys, None).is_some()
+        self.operations.faults.since(FaultKind::StaleKeys, None).is_some()
             && [message.from, message.to].iter().any(|end| matches!(end, Endpoint::Node(_)))
     }
 

@@ -15,6 +15,18 @@ pub enum Endpoint {
     Login,
 }
 
+impl Endpoint {
+    /// The node that it is, if any.
+    pub const fn node(self) -> Option<NodeId> {
+        if let Endpoint::Node(node) = self { Some(node) } else { None }
+    }
+
+    /// The replica that it is, if any.
+    pub const fn replica(self) -> Option<ReplicaId> {
+        if let Endpoint::Replica(replica) = self { Some(replica) } else { None }
+    }
+}
+
 impl fmt::Display for Endpoint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -16,7 +16,7 @@ mod waits;
 pub use difference::{Contrast, Course, Difference, Point, SETTLING};
 pub use load::Load;
 pub use reference::Reference;
-pub use replayer::{Effect, Replayer, Reply, Request, silences_hosts};
+pub use replayer::{Effect, Replayer, Reply, Request};
 pub use swap::{Swap, undo};
 use switchyard_model::SharedSort;
 use switchyard_sim::{Intervention, Scenario, World};

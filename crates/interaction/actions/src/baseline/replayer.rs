@@ -52,25 +52,13 @@ impl Effect {
     }
 }
 
-/// Whether it kills hosts or cuts them off. Its cost is then the work lost and the time without a leader, which need no comparison.
-pub const fn silences_hosts(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::CrashNode(_)
-            | Command::CrashReplica(_)
-            | Command::Partition(_)
-            | Command::Mute(_)
-            | Command::FailLeaf(_)
-            | Command::FailFeed(_)
-    )
-}
-
 /// The indexes of the commands whose cost only a comparison can tell: the latest of each kind, newest first.
 fn worth_comparing(world: &World, acts: &[Intervention]) -> Vec<usize> {
     let mut indexes: Vec<usize> = Vec::new();
     for (index, Intervention { command, .. }) in acts.iter().enumerate().rev() {
         let is_same_kind = |later: &usize| discriminant(&acts[*later].command) == discriminant(command);
-        let is_skipped = silences_hosts(command)
+        // Silencing hosts costs lost work and time without a leader, which need no comparison.
+        let is_skipped = command.silence().is_some()
             || matches!(command, Command::Submit { .. })
             || indexes.iter().any(is_same_kind)
             || describe_command(world.fleet(), world.names(), command).mark == Mark::Mended;

@@ -132,8 +132,8 @@ impl Chain {
     }
 
     fn add_accounting(&mut self, world: &World) {
-        let (operations, accounting) = (world.operations(), world.accounting());
-        let age = |kind| operations.since(kind, None).map(|since| world.now().since(since));
+        let accounting = world.accounting();
+        let age = |kind| world.visible_faults().since(kind).map(|since| world.now().since(since));
         let storage = match age(FaultKind::StorageStall) {
             Some(_) => (Status::Failed, "Not responding", "Stalled"),
             None => (Status::Normal, "Responding", "OK"),
@@ -149,7 +149,7 @@ impl Chain {
         };
         let daemon = if accounting.is_down() {
             (Status::Failed, "Down", "Down")
-        } else if accounting.is_frozen() || operations.accounting_is_stalled(world.now()) {
+        } else if accounting.is_frozen() || world.operations().accounting_is_stalled(world.now()) {
             (Status::Waiting, "Waiting for the database", "Waiting")
         } else {
             (Status::Normal, "Recording jobs", "OK")
@@ -223,7 +223,7 @@ impl Chain {
         let canceled = format!("Canceled {}", counted(self.canceled.len() as u64, "job"));
         let controller = if world.leader().is_none() {
             (Status::Failed, "No leader", "Down")
-        } else if world.operations().since(FaultKind::RpcFlood, None).is_some() {
+        } else if world.visible_faults().since(FaultKind::RpcFlood).is_some() {
             (Status::Failed, "Out of threads", "Flooded")
         } else if world.storage_is_read_only() {
             (Status::Warning, "Rejects new jobs", "Rejecting")

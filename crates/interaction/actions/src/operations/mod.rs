@@ -58,7 +58,7 @@ impl Failure {
     }
 
     pub fn is_active(self, world: &World) -> bool {
-        self.fault().is_active(world)
+        world.visible_faults().has(&self.fault())
     }
 
     /// The index of the intervention that last started it.
@@ -87,9 +87,8 @@ impl Failure {
 
     /// The failure to describe: the worst one that is active, or else the last one that was repaired.
     pub fn leading(world: &World) -> Option<Failure> {
-        // An incident's hidden faults are active, but they aren't among the interventions.
         let latest = Self::latest(world)?;
-        Some(Self::active(world).find(|failure| failure.since(world).is_some()).unwrap_or(latest))
+        Some(Self::active(world).next().unwrap_or(latest))
     }
 
     /// The name, short label and tooltip of the button that starts it, or repairs it if it is active.
@@ -174,9 +173,7 @@ pub(crate) fn resume_drained(world: &World) -> Vec<Command> {
 /// The current outage of the metrics with the [`RULE`] switched: how many of the world's interventions stay as they are,
 /// and the ones that follow them. The first of those is refused if the rule already has that value.
 pub fn with_other_rule(world: &World) -> Option<(usize, Vec<Intervention>)> {
-    let start = Failure::Metrics
-        .last_start(world)
-        .filter(|_| Failure::Metrics.is_active(world) && !world.has_hidden_faults())?;
+    let start = Failure::Metrics.last_start(world).filter(|_| Failure::Metrics.is_active(world))?;
     let (all, at) = (world.interventions(), world.interventions()[start].at);
     let sets_rule = |one: &Intervention| matches!(one.command, Command::ActOnAbsentEvidence(_));
     let kept = start - usize::from(all[..start].last().is_some_and(|last| last.at == at && sets_rule(last)));

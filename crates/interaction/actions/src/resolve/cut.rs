@@ -70,7 +70,5 @@ pub(super) fn usual_minority(world: &World) -> Range<usize> {
 }
 
 pub fn everyone(world: &World) -> impl Iterator<Item = Endpoint> + '_ {
-    let replicas = world.replicas().iter().map(|replica| Endpoint::Replica(replica.id()));
-    let nodes = world.fleet().nodes().iter().map(|node| Endpoint::Node(node.id));
-    replicas.chain(nodes).chain([Endpoint::Login])
+    world.hosts().chain([Endpoint::Login])
 }

@@ -20,6 +20,7 @@ pub use power::{has_power, is_busy, power};
 use power::{leader, power_of_all};
 pub use repairs::repairs;
 use switchyard_model::{CollectTree, NodeId, RackId, SimTime};
+use switchyard_sim::faults::{FaultKind, Phase};
 use switchyard_sim::{Command, Endpoint, World};
 pub use victim::node_to_kill;
 
@@ -35,7 +36,9 @@ use crate::your_job::JobIntent;
 /// An action on the cluster, which [`resolve`](Act::resolve) turns into commands for the world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Act {
-    KillNode {
+    /// Starts a fault in the selected node, or in a victim that shows it well.
+    Inject {
+        kind: FaultKind,
         prefers_serving: bool,
     },
     KillLeader,
@@ -99,7 +102,7 @@ impl Act {
         };
         now.selection.iter().any(|thing| match self {
             Act::KillOrRestartSelected | Act::CutSelected => true,
-            Act::KillNode { .. } => thing.node().is_some(),
+            Act::Inject { .. } => thing.node().is_some(),
             Act::PartitionNetwork { .. } => side_of(now.world, *thing).is_ok(),
             Act::Partition(side) => side_of(now.world, *thing).is_ok_and(|own| own.iter().eq(side)),
             _ => target == Some(*thing),
@@ -115,13 +118,8 @@ impl Act {
 #[deny(clippy::wildcard_enum_match_arm)]
 fn action_of(act: &Act, now: &IntentContext<'_>) -> Result<Action, IntentError> {
     Ok(match act {
-        Act::KillNode { prefers_serving } => {
-            let selected = now.selection.last().and_then(|thing| thing.node());
-            let selected = selected.filter(|node| has_power(now.world, Thing::Node(*node)));
-            let node = selected
-                .or_else(|| victim::victim(now.world, *prefers_serving))
-                .ok_or(IntentError::NoNodeIsUp)?;
-            Action::Apply(vec![Command::CrashNode(node)])
+        &Act::Inject { kind, prefers_serving } => {
+            Action::Apply(Vec::from_iter(victim::fault(now, kind, prefers_serving)?.command(Phase::Begin)))
         }
         Act::PartitionNetwork { .. } if act.is_on_selection(now) => return action_of(&Act::CutSelected, now),
         &Act::PartitionNetwork { awaits_write } => {

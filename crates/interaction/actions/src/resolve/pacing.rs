@@ -24,7 +24,7 @@ pub enum Pacing {
 impl Act {
     pub const fn pacing(&self) -> Pacing {
         match self {
-            Act::KillNode { .. } => Pacing::Lease,
+            Act::Inject { .. } => Pacing::Lease,
             Act::PartitionNetwork { .. } | Act::CutOff { .. } => Pacing::ElectionOrLease,
             Act::KillLeader
             | Act::Kill(_)
@@ -47,7 +47,7 @@ impl Act {
     /// Whether its subject may be out of view. A killed object is already visible, but an open node hides the rest of its job.
     pub const fn needs_overview(&self, is_in_node: bool) -> bool {
         match self {
-            Act::KillNode { .. }
+            Act::Inject { .. }
             | Act::KillLeader
             | Act::PartitionNetwork { .. }
             | Act::CutOff { .. }

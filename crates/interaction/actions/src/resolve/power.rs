@@ -22,7 +22,7 @@ pub fn has_power(world: &World, thing: Thing) -> bool {
     match thing {
         Thing::Replica(id) => world.replicas().get(id.index()).is_some_and(switchyard_sim::Replica::is_up),
         Thing::Node(node) | Thing::Slot(node, _) | Thing::Mig(node, _) => node_is_up(world, node),
-        Thing::Part(part) => world.fault_of(part).is_none(),
+        Thing::Part(part) => world.visible_faults().of_part(part).is_none(),
         Thing::Rack(rack) => nodes_of(world, rack).iter().any(|node| node_is_up(world, *node)),
         Thing::Accounting => !world.accounting().is_down(),
         Thing::Leaf(rack) => !world.network().dead_leaves().contains(&rack),
@@ -40,9 +40,12 @@ pub fn power(world: &World, thing: Thing, on: bool) -> Result<Vec<Command>, Inte
         Thing::Accounting if on => Ok(vec![Command::RestartAccounting]),
         Thing::Accounting => Ok(vec![Command::CrashAccounting]),
         Thing::Node(id) | Thing::Slot(id, _) | Thing::Mig(id, _) => Ok(vec![node(id)]),
-        Thing::Part(part) if on => {
-            Ok(world.fault_of(part).and_then(|outage| outage.fault.command(Phase::End)).into_iter().collect())
-        }
+        Thing::Part(part) if on => Ok(world
+            .visible_faults()
+            .of_part(part)
+            .and_then(|outage| outage.fault.command(Phase::End))
+            .into_iter()
+            .collect()),
         Thing::Part(part) => {
             let fault = FaultKind::for_part(part).first().map(|kind| Fault::on_part(*kind, part));
             Ok(fault.and_then(|fault| fault.command(Phase::Begin)).into_iter().collect())

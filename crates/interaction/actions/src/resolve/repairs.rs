@@ -18,8 +18,9 @@ pub fn repairs(world: &World) -> Vec<Command> {
         all.extend((!replica.is_up()).then_some(Command::RestartReplica(replica.id())));
     }
     let faults = world.interventions().iter().filter_map(|one| one.command.fault());
-    for repair in
-        faults.filter(|(fault, _)| fault.is_active(world)).filter_map(|(fault, _)| fault.command(Phase::End))
+    for repair in faults
+        .filter(|(fault, _)| world.visible_faults().has(fault))
+        .filter_map(|(fault, _)| fault.command(Phase::End))
     {
         if !all.contains(&repair) {
             all.push(repair);
@@ -44,9 +45,11 @@ pub(super) fn repair_all(world: &World) -> Result<Vec<Command>, IntentError> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use switchyard_model::{RackId, ReplicaId};
+    use switchyard_sim::faults::FaultKind;
     use switchyard_sim::{DiskFault, Endpoint};
 
     use super::*;
+    use crate::resolve::{Act, Action, IntentContext};
     use crate::testing::{job, pass, world};
 
     #[test]
@@ -59,6 +62,25 @@ mod tests {
         repair_all(&world).unwrap().into_iter().for_each(|repair| world.apply(repair).unwrap());
         pass(&mut world, 300);
         assert!(!is_drained(&world));
+    }
+
+    #[test]
+    fn a_button_can_start_any_fault_and_repair_all_ends_it() {
+        let healthy = world(4, vec![job(1, "a", 0, 600, 4)], 10);
+        for &kind in
+            FaultKind::CATALOG.iter().filter(|kind| !kind.is_hardware() && **kind != FaultKind::GpuOffBus)
+        {
+            let (mut world, act) = (healthy.clone(), Act::Inject { kind, prefers_serving: false });
+            let Ok(Action::Apply(commands)) = act.resolve(&IntentContext { world: &world, selection: &[] })
+            else {
+                unreachable!("{kind:?}")
+            };
+            let (fault, _) = commands[0].fault().unwrap();
+            world.apply(commands[0].clone()).unwrap();
+            assert!(fault.kind == kind && world.visible_faults().has(&fault), "{kind:?}");
+            repair_all(&world).unwrap().into_iter().for_each(|repair| world.apply(repair).unwrap());
+            assert!(!world.visible_faults().has(&fault), "{kind:?}");
+        }
     }
 
     #[test]

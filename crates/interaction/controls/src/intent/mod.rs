@@ -25,6 +25,7 @@ pub use switchyard_actions::your_job::JobIntent;
 pub use switchyard_engine::import::{FleetChoice, ImportIntent};
 pub use switchyard_exercises::raft_by_hand::RaftIntent;
 use switchyard_model::{NodeId, Price};
+use switchyard_sim::faults::FaultKind;
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
 use crate::scenes::Scene;
@@ -82,6 +83,8 @@ pub enum Intent {
     KillNode,
     /// Like `KillNode`, but it prefers a node that serves a model.
     KillServingNode,
+    /// Start a fault from the catalog, in the node that `KillNode` would pick, or in its job.
+    Inject(FaultKind),
     /// Partition the selection from the network. With no selection, cut off the leader.
     PartitionNetwork,
     /// Like `PartitionNetwork`, but the leader is cut off just as it sends its next log entry.

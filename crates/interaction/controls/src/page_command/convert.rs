@@ -2,6 +2,7 @@
 
 use switchyard_actions::resolve::Act;
 use switchyard_sim::Command;
+use switchyard_sim::faults::FaultKind;
 
 use super::{
     FeatureCommand, NewRun, PageCommand, PlaybackCommand, RunCommand, SceneCommand, TerminalCommand,
@@ -70,8 +71,9 @@ impl From<Intent> for PageCommand {
             Intent::Faster => Playback(PlaybackCommand::Faster),
             Intent::Slower => Playback(PlaybackCommand::Slower),
 
-            Intent::KillNode => act(Act::KillNode { prefers_serving: false }),
-            Intent::KillServingNode => act(Act::KillNode { prefers_serving: true }),
+            Intent::KillNode => act(Act::Inject { kind: FaultKind::NodeDown, prefers_serving: false }),
+            Intent::KillServingNode => act(Act::Inject { kind: FaultKind::NodeDown, prefers_serving: true }),
+            Intent::Inject(kind) => act(Act::Inject { kind, prefers_serving: false }),
             Intent::KillLeader => act(Act::KillLeader),
             Intent::Kill(thing) => act(Act::Kill(thing)),
             Intent::Restart(thing) => act(Act::Restart(thing)),

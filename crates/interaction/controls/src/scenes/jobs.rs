@@ -89,7 +89,7 @@ const fn is_fault_key(command: &RunCommand) -> bool {
     matches!(
         command,
         RunCommand::Act(
-            Act::KillNode { .. }
+            Act::Inject { .. }
                 | Act::KillLeader
                 | Act::KillOrRestartSelected
                 | Act::PartitionNetwork { awaits_write: true }

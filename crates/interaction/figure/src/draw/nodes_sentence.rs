@@ -96,7 +96,7 @@ pub(super) fn sentence(scene: &Scene<'_>, loss: Option<&Loss>, pending: &[JobId]
 /// The latest fault that is still in effect. The tiles alone don't explain it.
 fn other_fault(scene: &Scene<'_>) -> Option<Sentence> {
     let mut faults = scene.world.interventions().iter().rev().filter_map(|one| one.command.fault());
-    let entry = faults.find(|(fault, _)| fault.is_active(scene.world))?.0.kind.entry();
+    let entry = faults.find(|(fault, _)| scene.world.visible_faults().has(fault))?.0.kind.entry();
     Some(Sentence::new(format!("Fault: {}.", entry.name), entry.about.to_owned()))
 }
 

@@ -110,8 +110,8 @@ impl<'a> Journal<'a> {
     fn of(context: &'a Context<'a>, host: Host<'_>, unit: Option<&str>) -> Vec<(i64, &'static str, String)> {
         let (world, mut journal) = (context.world, Journal { context, lines: Vec::new() });
         let mut first = 0;
-        for outage in world.operations().outages() {
-            match (host, outage.fault.node) {
+        for outage in world.all_faults().iter() {
+            match (host, outage.fault.target.node()) {
                 (Host::Node(_), _) if outage.fault.kind.is_hardware() => {}
                 (Host::Node(node), Some(other)) if node.id != other => {}
                 (Host::Node(_), _) if outage.fault.kind == FaultKind::LogsLost => {
@@ -150,7 +150,7 @@ impl<'a> Journal<'a> {
 
     fn fault(&mut self, host: Host<'_>, outage: &Outage) {
         for line in outage.fault.kind.entry().logs.iter().filter(|line| line.host == host.component()) {
-            self.repeat(outage, line, &text_of(line, outage.fault.gpu.unwrap_or(0)));
+            self.repeat(outage, line, &text_of(line, outage.fault.target.number().unwrap_or(0)));
         }
     }
 

@@ -6,7 +6,7 @@ use switchyard_controls::intent::Intent;
 use switchyard_model::{GpuFault, Node};
 use switchyard_sim::Command;
 use switchyard_sim::operations::validator::Probe;
-use switchyard_sim::operations::{Fault, FaultKind, GPU_MEMORY_MIB, GpuReading};
+use switchyard_sim::operations::{Fault, FaultKind, GPU_MEMORY_MIB, GpuReading, Target};
 
 use super::Host;
 use super::gpu_wiring::Wiring;
@@ -149,8 +149,7 @@ pub(super) fn nvidia_smi(context: &Context<'_>, host: Host<'_>, options: &Option
 fn reset(context: &Context<'_>, node: &Node, gpu: u32) -> String {
     let world = context.world;
     let unit = world.fabric().and_then(|fabric| fabric.units_of(node.id, gpu).slots().next()).unwrap_or(gpu);
-    let mut pending = Fault::new(FaultKind::GpuRemapPending);
-    (pending.node, pending.gpu) = (Some(node.id), Some(unit));
+    let pending = Fault { kind: FaultKind::GpuRemapPending, target: Target::Gpu(node.id, unit) };
     // Resetting a healthy GPU has no effect in the simulation.
     if world
         .agents()
@@ -158,7 +157,7 @@ fn reset(context: &Context<'_>, node: &Node, gpu: u32) -> String {
         .is_some_and(|agent| agent.gpus().of(unit) == Some(GpuFault::MemoryError))
     {
         context.send(Intent::Do(Command::ResetGpu { node: node.id, gpu: unit }));
-    } else if world.operations().has(&pending) {
+    } else if world.all_faults().has(&pending) {
         context.send(Intent::Do(Command::Repair(pending)));
     }
     format!("GPU {} was successfully reset.\nAll done.\n", address(gpu))

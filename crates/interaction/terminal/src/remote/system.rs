@@ -37,7 +37,7 @@ pub(super) fn uptime(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> 
         _ => {
             let loads = context
                 .world
-                .operations()
+                .all_faults()
                 .active()
                 .iter()
                 .filter_map(|outage| outage.fault.kind.entry().load);

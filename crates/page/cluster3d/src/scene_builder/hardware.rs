@@ -40,7 +40,7 @@ pub(super) fn hardware(
     let open = open.map(|node| open_node(world, colors, node, subject.thing, cache));
     let Some(fabric) = world.fabric() else { return HardwareState { open, ..HardwareState::default() } };
     let condition = |health| if health == Health::Failed { Condition::Dead } else { Condition::Slow };
-    let faults = fabric.faults().filter(|_| !world.has_hidden_faults());
+    let faults = world.visible_faults().parts();
     HardwareState {
         build: build(fabric.hardware()),
         faults: faults.map(|(part, health)| (part, condition(health))).collect(),

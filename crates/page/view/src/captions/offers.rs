@@ -45,12 +45,7 @@ pub(super) fn is_more_broken(world: &World, offers: &[Offer]) -> bool {
 fn restore_quorum(world: &World) -> Option<Offer> {
     let helps: fn(&Command) -> bool = match Quorum::of(world) {
         Quorum::Led(_) | Quorum::Electing => return None,
-        Quorum::Split => |command| {
-            matches!(
-                command,
-                Command::Partition(_) | Command::CutLink(_) | Command::Mute(_) | Command::Topology(_)
-            )
-        },
+        Quorum::Split => Command::cuts_network,
         Quorum::TooFew { .. } => |command| matches!(command, Command::CrashReplica(_)),
     };
     let mut causes = world.interventions().iter().rev().filter(|one| helps(&one.command));
@@ -70,12 +65,11 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
         Command::CrashReplica(id) => restart(Thing::Replica(*id), &format!("replica {}", id.letter())),
         Command::FailLeaf(rack) => restart(Thing::Leaf(*rack), "switch"),
         Command::CrashAccounting => restart(Thing::Accounting, "accounting"),
-        Command::Partition(_) | Command::CutLink(_) | Command::Mute(_) | Command::Topology(_) => {
-            is_partitioned(world).then(|| ("Heal".to_owned(), Intent::Heal))
-        }
+        _ if command.cuts_network() => is_partitioned(world).then(|| ("Heal".to_owned(), Intent::Heal)),
         _ => {
-            let (fault, _) =
-                command.fault().filter(|(fault, phase)| *phase == Phase::Begin && fault.is_active(world))?;
+            let (fault, _) = command
+                .fault()
+                .filter(|(fault, phase)| *phase == Phase::Begin && world.visible_faults().has(fault))?;
             let repair = fault.command(Phase::End)?;
             Some((describe_command(world.fleet(), world.names(), &repair).label, Intent::Do(repair)))
         }

@@ -1,6 +1,6 @@
 //! What each of the visitor's changes has cost. A figure that can still grow ends in "so far", and any other is final.
 
-use switchyard_actions::baseline::{Effect, silences_hosts};
+use switchyard_actions::baseline::Effect;
 use switchyard_model::NodeId;
 use switchyard_sim::{Command, Intervention, NodeState, World};
 
@@ -32,7 +32,7 @@ pub(crate) struct Costs<'a> {
 impl Costs<'_> {
     /// The cost of a change. `indexes` are those of its commands among the visitor's, of which a rack's has several.
     pub(super) fn of(self, action: &Intervention, indexes: &[usize]) -> Option<ChangeCost> {
-        if silences_hosts(&action.command) || self.lost_hours(indexes) > 0.0 {
+        if action.command.silence().is_some() || self.lost_hours(indexes) > 0.0 {
             Some(self.of_fault(action, indexes))
         } else {
             self.compared(action)

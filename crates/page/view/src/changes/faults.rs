@@ -54,17 +54,17 @@ impl Fault {
             Command::CutLink(_) | Command::Topology(_) => {
                 ("Links cut".to_owned(), !network.cut_links().is_empty(), Some(Intent::Heal))
             }
-            Command::BreakDisk { replica, .. } => (
+            command @ Command::BreakDisk { replica, .. } => (
                 format!("Disk fault on {}", replica.letter()),
                 !world.replicas().get(replica.index())?.disk().faults().is_empty(),
-                Some(Intent::Do(Command::MendDisk(*replica))),
+                command.repair().map(Intent::Do),
             ),
             command => {
                 let (fault, _) = command.fault().filter(|(_, phase)| *phase == Phase::Begin)?;
-                let place = fault.node.map(|node| format!(" on {}", node_name(fleet, node)));
+                let place = fault.target.node().map(|node| format!(" on {}", node_name(fleet, node)));
                 let template = place.map_or("{fault}".to_owned(), |place| format!("{{name}}{place}"));
                 let label = fault_display::text(fleet, world.names(), &fault, &template);
-                (label, fault.is_active(world), fault.command(Phase::End).map(Intent::Do))
+                (label, world.visible_faults().has(&fault), command.repair().map(Intent::Do))
             }
         };
         Some(Fault { label, is_active, repair, indexes })

@@ -63,7 +63,7 @@ pub(super) fn bands(world: &World, marks: &[(NodeId, TimeMark)], window: (f64, f
         let since = crash.map_or(hours(world.now()), |(_, mark)| mark.hours);
         add_fault(node, since, format!("{} is down", node_name(fleet, node)));
     }
-    for outage in world.operations().active().iter().filter(|_| !world.has_hidden_faults()) {
+    for outage in world.visible_faults().active() {
         let thing = outage.fault.part().map(Thing::of_part).or(fault_display::thing_of(&outage.fault));
         if let Some(node) = thing.and_then(Thing::node) {
             let label = format!("{}: {}", node_name(fleet, node), outage.fault.kind.entry().name);

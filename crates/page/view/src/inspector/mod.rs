@@ -147,7 +147,13 @@ impl InspectorView {
         // An injected fault takes over the caption, unless there is something more urgent to report.
         let has_ended = matches!(thing, Thing::Job(_)) && view.limit.is_none();
         let looks_normal = !has_ended && view.chips.iter().all(|chip| chip.tone == Tone::Plain);
-        for fault in fault_display::shown(world).filter(|fault| is_on(fault, own)) {
+        for fault in world
+            .visible_faults()
+            .active()
+            .iter()
+            .map(|outage| &outage.fault)
+            .filter(|fault| is_on(fault, own))
+        {
             // A part explains its own fault.
             if fault.part().is_some() && own != thing {
                 continue;

@@ -20,7 +20,7 @@ pub(crate) fn fault_commands(world: &World, part: Part) -> Vec<Command> {
     if fabric.is_none_or(|fabric| fabric.check(part).is_err()) {
         return Vec::new();
     }
-    match world.fault_of(part) {
+    match world.visible_faults().of_part(part) {
         Some(outage) => outage.fault.command(Phase::End).into_iter().collect(),
         None => {
             let faults = FaultKind::for_part(part).iter().map(|kind| Fault::on_part(*kind, part));

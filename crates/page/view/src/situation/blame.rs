@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use switchyard_actions::resolve::nodes_of;
 use switchyard_model::{CollectTree, NodeId, Placement, SimDuration, SimTime};
+use switchyard_sim::faults::Silence;
 use switchyard_sim::{Command, Endpoint, Intervention, World};
 
 use super::{ABORT_REPORTED, ControlPlane, majority};
@@ -31,23 +31,16 @@ impl Disruption {
         let mut all: Vec<Disruption> = Vec::new();
         for (action, one @ &Intervention { at, ref command }) in actions.iter().enumerate() {
             for open in all.iter_mut().filter(|open| open.ended.is_none() && open.nodes.is_some()) {
-                open.ended = repairs(command, &actions[open.action].command).then_some(at);
+                open.ended = command.repairs(&actions[open.action].command).then_some(at);
             }
-            let on_nodes = match command {
-                Command::CrashNode(node) => Some(([*node].into(), at, None)),
-                Command::Partition(side) | Command::Mute(side) => {
+            let silenced = || command.silenced(world).iter().filter_map(|host| host.node()).collect_tree();
+            let on_nodes = match (command.silence(), command) {
+                (_, Command::Partition(side) | Command::Mute(side)) => {
                     Some((cut_off(world, side), at + lease, None))
                 }
-                Command::FailLeaf(rack) => {
-                    Some((nodes_of(world, *rack).iter().copied().collect_tree(), at + lease, None))
-                }
-                Command::FailFeed(feed) => {
-                    let nodes = world.fleet().nodes().iter().map(|node| node.id);
-                    let is_fed =
-                        |node: &NodeId| world.network().hosts().feed(Endpoint::Node(*node)) == Some(*feed);
-                    Some((nodes.filter(is_fed).collect_tree(), at, None))
-                }
-                Command::Inject(fault) => (world.fabric().zip(fault.part()))
+                (Some(Silence::Killed), _) => Some((silenced(), at, None)),
+                (Some(Silence::CutOff), _) => Some((silenced(), at + lease, None)),
+                (None, Command::Inject(fault)) => (world.fabric().zip(fault.part()))
                     .map(|(fabric, part)| (fabric.nodes_of(part).into_iter().collect_tree(), at, Some(at))),
                 _ => None,
             };
@@ -93,17 +86,6 @@ impl Disruption {
 
     fn affects(&self, node: NodeId) -> bool {
         self.nodes.as_ref().is_none_or(|nodes| nodes.contains(&node))
-    }
-}
-
-fn repairs(command: &Command, fault: &Command) -> bool {
-    match (command, fault) {
-        (Command::RestartNode(repaired), Command::CrashNode(killed)) => repaired == killed,
-        (Command::RestoreLeaf(repaired), Command::FailLeaf(failed)) => repaired == failed,
-        (Command::RestoreFeed(repaired), Command::FailFeed(failed)) => repaired == failed,
-        (Command::Heal, Command::Partition(_) | Command::Mute(_) | Command::FailLeaf(_)) => true,
-        (Command::HealSide(healed), Command::Partition(side) | Command::Mute(side)) => healed == side,
-        _ => false,
     }
 }
 

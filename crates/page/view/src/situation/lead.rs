@@ -6,7 +6,7 @@ use switchyard_actions::quorum::Quorum;
 use switchyard_fabric::{Health, Part};
 use switchyard_model::{CollectTree, JobId, NodeId, Rate, ReplicaId, SimTime};
 use switchyard_queues::Action;
-use switchyard_sim::faults::Phase;
+use switchyard_sim::faults::{Phase, Silence};
 use switchyard_sim::{Agent, Command, Endpoint, Intervention, Op, World};
 
 use super::{
@@ -110,18 +110,16 @@ impl Candidates<'_> {
     }
 
     fn consequence(&self, &Intervention { at, ref command }: &Intervention) -> Option<Fact> {
+        if let Some(silence) = command.silence() {
+            let has_only_replicas = command.silenced(self.world).iter().all(|host| host.replica().is_some());
+            return match silence {
+                Silence::Killed if has_only_replicas => self.election(at),
+                Silence::Killed => self.nodes(Trouble::Down, at),
+                Silence::CutOff if has_only_replicas && self.now.nodes.connected > 0 => self.election(at),
+                Silence::CutOff => self.nodes(Trouble::CutOff, at).or_else(|| self.election(at)),
+            };
+        }
         match command {
-            Command::CrashNode(_) | Command::FailFeed(_) => self.nodes(Trouble::Down, at),
-            Command::CrashReplica(_) => self.election(at),
-            Command::Partition(side) | Command::Mute(side)
-                if side.iter().all(|host| matches!(host, Endpoint::Replica(_)))
-                    && self.now.nodes.connected > 0 =>
-            {
-                self.election(at)
-            }
-            Command::Partition(_) | Command::Mute(_) | Command::FailLeaf(_) => {
-                self.nodes(Trouble::CutOff, at).or_else(|| self.election(at))
-            }
             Command::Heal => (LogConflict::stranded(self.world).map(|_| Fact::LogsDiffer))
                 .or_else(|| {
                     self.after_repair(at).filter(|_| LogConflict::just_replaced(self.world).is_none())
@@ -148,7 +146,7 @@ impl Candidates<'_> {
             Command::SetScript(_) => Some(Fact::Script),
             Command::Partition(_) | Command::Mute(_) | Command::Heal => return None,
             command => match command.fault() {
-                Some((fault, Phase::Begin)) if fault.is_active(self.world) => {
+                Some((fault, Phase::Begin)) if self.world.visible_faults().has(&fault) => {
                     let (entry, part) = (fault.kind.entry(), fault.part());
                     // Like a setting, a silent fault gives way to the comparison once that shows a difference.
                     let compared = self.compared().filter(|_| !entry.announced && part.is_none());

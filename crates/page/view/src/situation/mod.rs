@@ -115,7 +115,7 @@ impl Situation {
             .or_else(|| by_visitor.iter().rfind(is_backfill).filter(|_| changes.has_strip()));
         let mut situation = Situation {
             control,
-            faults: fault_display::shown(world).cloned().collect(),
+            faults: world.visible_faults().active().iter().map(|outage| &outage.fault).cloned().collect(),
             damage,
             nodes,
             services: Status::of_all(world),

@@ -61,7 +61,7 @@ impl Agent {
             progress.work_done(if context.environment.is_past(since) { now.min(deadline) } else { now });
         // Check for faults here too, because the monitor runs every 15 s and can miss a shorter job.
         let (operations, state) = (&context.operations, context.recorder.cluster_state());
-        let faults = operations.active().iter().map(|outage| &outage.fault);
+        let faults = operations.faults.active().iter().map(|outage| &outage.fault);
         let own = faults
             .filter(|fault| state.job(part.job).is_some_and(|job| fault.concerns(part.job, &job.placement)));
         let stands_still = own.clone().any(|fault| fault.kind.speed() == 0);

@@ -4,6 +4,8 @@
 //! terminal, the page and the fault search all read this table. Set `announced` if the cluster reports the fault. If the fields
 //! of [`FaultEntry`] can't express what it does, write a method in `world/injection.rs` and name it in `effect`.
 //!
+//! To give it a button, add one that sends `Intent::Inject` to `crates/page/view/src/scenes/controls.rs`, and list that in its scene.
+//!
 //! List a part fault in `docs/reference/scenario.md`. Then regenerate the manual's tables.
 
 use serde::{Deserialize, Serialize};
@@ -12,7 +14,11 @@ use switchyard_model::GpuFault::{MemoryError, OffBus};
 
 use super::entry::Component::{Controller, Database, Node, Storage};
 use super::entry::When::{EveryMinute, OnAbort, Once, Repeated};
-use super::entry::{FaultEntry, Jobs, Scope, Wording, action, did, inject, log, repair};
+use super::entry::{FaultEntry, Jobs, Scope, Wording, action, did, inject, log, on, repair};
+use super::{
+    Silence::{CutOff, Killed},
+    Target,
+};
 use crate::command::Command;
 use crate::world::World;
 
@@ -168,17 +174,19 @@ catalog! {
     // These announced faults have their own variants of `Command`. A new fault doesn't need one.
     commands {
         ReplicaDown "crash_replica" Replica "crashed replica" "The process dies, and any data not yet synced to disk is lost." {
+            silences: Some(Killed),
             effect: World::set_power,
             is_active: World::is_host_down,
-            begin: action("Kill", did!("killed replica {target}."), |fault| fault.replica.map(Command::CrashReplica)),
-            end: action("Restart", did!("restarted replica {target}."), |fault| fault.replica.map(Command::RestartReplica)),
+            begin: action("Kill", did!("killed replica {target}."), on!(Replica(id) => CrashReplica(id))),
+            end: action("Restart", did!("restarted replica {target}."), on!(Replica(id) => RestartReplica(id))),
             in_menu: false,
         }
         NodeDown "crash_node" Node "crashed node" "The node loses power, and its jobs die." {
+            silences: Some(Killed),
             effect: World::set_power,
             is_active: World::is_host_down,
-            begin: action("Kill", did!("killed node {target}."), |fault| fault.node.map(Command::CrashNode)),
-            end: action("Restart", did!("restarted node {target}."), |fault| fault.node.map(Command::RestartNode)),
+            begin: action("Kill", did!("killed node {target}."), on!(Node(id) => CrashNode(id))),
+            end: action("Restart", did!("restarted node {target}."), on!(Node(id) => RestartNode(id))),
             in_menu: false,
         }
         GpuMemoryError "memory_error" Gpu "memory error" "The GPU has an uncorrectable ECC error until it is reset, and its job dies." {
@@ -186,34 +194,36 @@ catalog! {
             is_active: |world, fault| world.gpu_state(fault) == Some(MemoryError),
             logs: &[log(Node, "kernel", Once, XID_48)],
             begin: action("Inject memory error in GPU {gpu}", did!("injected a memory error in {target}."),
-                |fault| Some(Command::BreakGpu { node: fault.node?, gpu: fault.gpu?, fault: MemoryError })),
-            end: action("Reset GPU {gpu}", did!("reset {target}."), |fault| Some(Command::ResetGpu { node: fault.node?, gpu: fault.gpu? })),
+                on!(Gpu(node, gpu) => BreakGpu { node, gpu, fault: MemoryError })),
+            end: action("Reset GPU {gpu}", did!("reset {target}."), on!(Gpu(node, gpu) => ResetGpu { node, gpu })),
         }
         GpuOffBus "off_bus" Gpu "disconnected GPU" "The GPU falls off the bus until its node restarts, and its job dies." {
             effect: |world, fault, phase| world.set_gpu(fault, phase, OffBus),
             is_active: |world, fault| world.gpu_state(fault) == Some(OffBus),
             logs: &[log(Node, "kernel", Once, XID_79)],
             begin: action("Disconnect GPU {gpu}", did!("disconnected {target}."),
-                |fault| Some(Command::BreakGpu { node: fault.node?, gpu: fault.gpu?, fault: OffBus })),
+                on!(Gpu(node, gpu) => BreakGpu { node, gpu, fault: OffBus })),
             end: action("", did!(""), |_| None),
         }
         Paused "pause" Host "paused process" "The process is suspended, so its timers and messages are delayed." {
             effect: World::set_paused,
-            is_active: |world, fault| world.is_paused(fault.host()),
-            begin: action("Pause process", did!("paused {target}."), |fault| Some(Command::Pause(fault.host()))),
-            end: action("Resume process", did!("resumed {target}."), |fault| Some(Command::Resume(fault.host()))),
+            is_active: |world, fault| world.is_paused(fault.target.host()),
+            begin: action("Pause process", did!("paused {target}."), |fault| Some(Command::Pause(fault.target.host()))),
+            end: action("Resume process", did!("resumed {target}."), |fault| Some(Command::Resume(fault.target.host()))),
         }
         LeafDown "fail_leaf" Rack "failed leaf switch" "The hosts in the rack can't reach any other host, even within the rack." {
+            silences: Some(CutOff),
             effect: World::set_leaf,
-            is_active: |world, fault| fault.rack.is_some_and(|rack| world.network().dead_leaves().contains(&rack)),
-            begin: action("Fail leaf switch", did!("took down the leaf switch in rack {target}."), |fault| fault.rack.map(Command::FailLeaf)),
-            end: action("Restore leaf switch", did!("restored the leaf switch in rack {target}."), |fault| fault.rack.map(Command::RestoreLeaf)),
+            is_active: |world, fault| matches!(fault.target, Target::Rack(rack) if world.network().dead_leaves().contains(&rack)),
+            begin: action("Fail leaf switch", did!("took down the leaf switch in rack {target}."), on!(Rack(id) => FailLeaf(id))),
+            end: action("Restore leaf switch", did!("restored the leaf switch in rack {target}."), on!(Rack(id) => RestoreLeaf(id))),
         }
         FeedDown "fail_feed" Feed "failed power feed" "The replicas and nodes in the feed's racks lose power." {
+            silences: Some(Killed),
             effect: World::set_feed,
-            is_active: |world, fault| fault.feed.is_some_and(|feed| world.dark_feeds().contains(&feed)),
-            begin: action("Cut power feed", did!("cut power feed {target}."), |fault| fault.feed.map(Command::FailFeed)),
-            end: action("Restore power feed", did!("restored power feed {target}."), |fault| fault.feed.map(Command::RestoreFeed)),
+            is_active: |world, fault| matches!(fault.target, Target::Feed(feed) if world.dark_feeds().contains(&feed)),
+            begin: action("Cut power feed", did!("cut power feed {target}."), on!(Feed(id) => FailFeed(id))),
+            end: action("Restore power feed", did!("restored power feed {target}."), on!(Feed(id) => RestoreFeed(id))),
         }
         DatabaseFrozen "freeze_database" Cluster "frozen database" "The accounting database stops responding, without an error." {
             component: Database,

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use switchyard_fabric::Health;
 
-use super::{Fault, Phase};
+use super::{Fault, Phase, Silence};
 use crate::command::Command;
 use crate::command_error::CommandError;
 use crate::operations::GpuReading;
@@ -33,6 +33,8 @@ pub struct FaultEntry {
     /// Where it is shown if its scope is the cluster or an account.
     pub component: Component,
 
+    /// How it silences the hosts of its target, if it does.
+    pub(super) silences: Option<Silence>,
     /// The health that a hardware fault gives its part.
     pub health: Option<Health>,
     /// Which jobs on its node it affects. A fault of a GPU or a job affects only the job there.
@@ -79,6 +81,7 @@ impl FaultEntry {
         about: "",
         announced: false,
         assumed: false,
+        silences: None,
         health: None,
         scope: Scope::Cluster,
         component: Component::Controller,
@@ -89,7 +92,7 @@ impl FaultEntry {
         slows_scheduler: false,
         ends_with_power: false,
         effect: |_, _, _| Ok(()),
-        is_active: |world, fault| world.operations().has(fault),
+        is_active: |world, fault| world.all_faults().has(fault),
         gpu_reading: |_| {},
         utilization: Some(NORMAL_UTILIZATION),
         load: None,
@@ -223,6 +226,14 @@ macro_rules! did {
     };
 }
 pub(super) use did;
+
+/// The command for a target, as in `on!(Node(id) => CrashNode(id))`.
+macro_rules! on {
+    ($target:ident $fields:tt => $($command:tt)*) => {
+        |fault| if let Target::$target $fields = fault.target { Some(Command::$($command)*) } else { None }
+    };
+}
+pub(super) use on;
 
 /// Starts a fault with `inject`.
 pub(super) const fn inject(label: &'static str, wording: Wording) -> Action {

@@ -25,21 +25,25 @@
 
 mod catalog;
 mod entry;
+mod outages;
 mod parts;
-
-use std::sync::Arc;
+mod silence;
+mod target;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobId, NodeId, Placement, RackId, ReplicaId};
+use switchyard_model::{JobId, NodeId, Placement};
 
 pub use self::catalog::FaultKind;
 use self::entry::Jobs;
 pub(crate) use self::entry::NORMAL_UTILIZATION;
 pub use self::entry::{Action, Component, FaultEntry, LogLine, Scope, When};
+pub use self::outages::{Outage, Outages, VisibleFaults};
+pub use self::silence::Silence;
+use self::target::StoredFault;
+pub use self::target::Target;
 use crate::command::Command;
 use crate::endpoint::Endpoint;
-use crate::scenario_syntax::{self, SpellingError};
-use crate::world::World;
+use crate::scenario_syntax::SpellingError;
 
 /// Whether a command starts a fault or repairs it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,75 +104,37 @@ impl FaultKind {
     }
 }
 
-/// A fault and its target. In a scenario file: `{"fault": "gpu_ecc", "node": "n3", "gpu": 2}`.
+/// A fault and its target.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "silent_fault"))]
-#[serde(deny_unknown_fields)]
-#[allow(missing_docs, reason = "the kind's scope says which targets it has")]
+#[serde(into = "StoredFault", try_from = "StoredFault")]
 pub struct Fault {
-    #[serde(rename = "fault")]
+    /// Its entry in the catalog.
     pub kind: FaultKind,
-    #[serde(default, with = "scenario_syntax::perhaps_node", skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
-    pub node: Option<NodeId>,
-    /// The GPU's index in the node, starting at 0.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub gpu: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub job: Option<JobId>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub account: Option<Arc<str>>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub nvswitch: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub nic: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub leaf: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub spine: Option<u32>,
-    // The target replica. Only faults that have their own commands use this field.
-    #[serde(skip)]
-    pub replica: Option<ReplicaId>,
-    #[serde(skip)]
-    pub rack: Option<RackId>,
-    #[serde(skip)]
-    pub feed: Option<u32>,
+    /// What it is in. The world refuses a target that the kind's scope doesn't take.
+    pub target: Target,
 }
 
 impl Fault {
-    /// Creates a fault without a target.
+    /// Creates a fault of the whole cluster.
     pub const fn new(kind: FaultKind) -> Self {
-        Fault {
-            kind,
-            node: None,
-            gpu: None,
-            job: None,
-            account: None,
-            nvswitch: None,
-            nic: None,
-            leaf: None,
-            spine: None,
-            replica: None,
-            rack: None,
-            feed: None,
-        }
+        Fault { kind, target: Target::Cluster }
     }
 
-    /// Creates a fault, using only the targets that its kind takes. `gpu` also numbers an NVSwitch, NIC, leaf or spine.
-    pub fn on(kind: FaultKind, node: NodeId, gpu: u32, job: JobId, account: &str) -> Self {
-        let scope = kind.scope();
-        Fault {
-            node: matches!(scope, Scope::Node | Scope::AnyNodes | Scope::Gpu | Scope::NvSwitch | Scope::Nic)
-                .then_some(node),
-            gpu: (scope == Scope::Gpu).then_some(gpu),
-            job: (scope == Scope::Job).then_some(job),
-            account: (scope == Scope::Account).then(|| account.into()),
-            nvswitch: (scope == Scope::NvSwitch).then_some(gpu),
-            nic: (scope == Scope::Nic).then_some(gpu),
-            leaf: (scope == Scope::Leaf).then_some(gpu),
-            spine: (scope == Scope::Spine).then_some(gpu),
-            ..Fault::new(kind)
-        }
+    /// Creates a fault that `inject` accepts, from the arguments that its kind takes. `number` is that of a GPU, NVSwitch,
+    /// NIC, leaf or spine.
+    pub fn on(kind: FaultKind, node: NodeId, number: u32, job: JobId, account: &str) -> Self {
+        let target = match kind.scope() {
+            Scope::Node | Scope::AnyNodes | Scope::Host => Target::Node(node),
+            Scope::Gpu => Target::Gpu(node, number),
+            Scope::NvSwitch => Target::NvSwitch(node, number),
+            Scope::Nic => Target::Nic(node, number),
+            Scope::Leaf => Target::Leaf(number),
+            Scope::Spine => Target::Spine(number),
+            Scope::Job => Target::Job(job),
+            Scope::Account => Target::Account(account.into()),
+            Scope::Cluster | Scope::Replica | Scope::Rack | Scope::Feed => Target::Cluster,
+        };
+        Fault { kind, target }
     }
 
     /// The command that starts or repairs it. Some faults have no repair of their own.
@@ -176,36 +142,21 @@ impl Fault {
         (self.kind.entry().action(phase).command)(self)
     }
 
-    /// Whether it is in effect in this world.
-    pub fn is_active(&self, world: &World) -> bool {
-        (self.kind.entry().is_active)(world, self)
-    }
-
-    /// Its node or replica, or the login host if it has neither.
-    pub fn host(&self) -> Endpoint {
-        self.node.map(Endpoint::Node).or(self.replica.map(Endpoint::Replica)).unwrap_or(Endpoint::Login)
-    }
-
     /// Whether it affects a job with this placement.
     pub fn concerns(&self, job: JobId, placement: &Placement) -> bool {
-        let Some(share) = self.node.and_then(|node| placement.share_of(node)) else {
-            return self.job == Some(job);
+        let Some(share) = self.target.node().and_then(|node| placement.share_of(node)) else {
+            return self.target == Target::Job(job);
         };
         match self.kind.entry().affects {
             Jobs::MultiNode => placement.0.len() > 1,
             Jobs::UsingGpus => !share.gpus.is_empty(),
-            Jobs::None => self.gpu.is_some_and(|slot| share.gpus.contains(slot)),
+            Jobs::None => matches!(self.target, Target::Gpu(_, slot) if share.gpus.contains(slot)),
         }
     }
 
-    /// Whether `inject` accepts its kind, and it names exactly the targets that the kind takes.
+    /// Whether `inject` accepts its kind, and the kind takes its target.
     pub(crate) fn can_be_injected(&self) -> bool {
-        let account = self.account.as_deref().unwrap_or_default();
-        let node = self.node.unwrap_or(NodeId(0));
-        let number = self.gpu.or(self.nvswitch).or(self.nic).or(self.leaf).or(self.spine);
-        let complete = Fault::on(self.kind, node, number.unwrap_or(0), self.job.unwrap_or(JobId(0)), account);
-        let is_on_all_nodes = self.kind.scope() == Scope::AnyNodes && *self == Fault::new(self.kind);
-        FaultKind::injectable().any(|kind| kind == self.kind) && (*self == complete || is_on_all_nodes)
+        FaultKind::injectable().any(|kind| kind == self.kind) && self.kind.scope().takes(&self.target)
     }
 }
 
@@ -214,34 +165,28 @@ impl Command {
     pub fn fault(&self) -> Option<(Fault, Phase)> {
         use Command::*;
 
-        // The loop below sets the kind.
-        let mut fault = Fault::new(FaultKind::NodeDown);
-        match *self {
+        let target = match *self {
             Inject(ref fault) => return Some((fault.clone(), Phase::Begin)),
             Repair(ref fault) => return Some((fault.clone(), Phase::End)),
             CrashReplica(id)
             | RestartReplica(id)
             | Pause(Endpoint::Replica(id))
-            | Resume(Endpoint::Replica(id)) => fault.replica = Some(id),
+            | Resume(Endpoint::Replica(id)) => Target::Replica(id),
             CrashNode(id) | RestartNode(id) | Pause(Endpoint::Node(id)) | Resume(Endpoint::Node(id)) => {
-                fault.node = Some(id);
+                Target::Node(id)
             }
-            BreakGpu { node, gpu, .. } | ResetGpu { node, gpu } => {
-                (fault.node, fault.gpu) = (Some(node), Some(gpu));
-            }
-            FailLeaf(rack) | RestoreLeaf(rack) => fault.rack = Some(rack),
-            FailFeed(feed) | RestoreFeed(feed) => fault.feed = Some(feed),
-            _ => {}
-        }
-        for kind in &FaultKind::CATALOG[FaultKind::ALL.len()..] {
-            fault.kind = *kind;
-            for phase in [Phase::Begin, Phase::End] {
-                if fault.command(phase).as_ref() == Some(self) {
-                    return Some((fault, phase));
-                }
-            }
-        }
-        None
+            BreakGpu { node, gpu, .. } | ResetGpu { node, gpu } => Target::Gpu(node, gpu),
+            FailLeaf(rack) | RestoreLeaf(rack) => Target::Rack(rack),
+            FailFeed(feed) | RestoreFeed(feed) => Target::Feed(feed),
+            _ => Target::Cluster,
+        };
+        FaultKind::CATALOG[FaultKind::ALL.len()..].iter().find_map(|&kind| {
+            let fault = Fault { kind, target: target.clone() };
+            let phase = [Phase::Begin, Phase::End]
+                .into_iter()
+                .find(|phase| fault.command(*phase).as_ref() == Some(self))?;
+            Some((fault, phase))
+        })
     }
 }
 

@@ -3,7 +3,7 @@
 use switchyard_fabric::Part;
 use switchyard_model::{JobId, NodeId};
 
-use super::{Fault, FaultKind};
+use super::{Fault, FaultKind, Target};
 
 impl FaultKind {
     /// Every kind that `inject` accepts: [`ALL`](Self::ALL), then [`HARDWARE`](Self::HARDWARE).
@@ -44,13 +44,15 @@ impl Fault {
 
     /// The part that a hardware fault is in. Other faults have none.
     pub fn part(&self) -> Option<Part> {
-        Some(match self.kind {
-            FaultKind::GpuFailed | FaultKind::GpuSlow => Part::Gpu(self.node?, self.gpu?),
-            FaultKind::NvSwitchFailed => Part::NvSwitch(self.node?, self.nvswitch?),
-            FaultKind::NvLinkFailed | FaultKind::NvLinkReplays => Part::NvLink(self.node?, self.gpu?),
-            FaultKind::NicFailed | FaultKind::NicSlow => Part::Nic(self.node?, self.nic?),
-            FaultKind::RailLeafFailed => Part::Leaf(self.leaf?),
-            FaultKind::SpineFailed => Part::Spine(self.spine?),
+        Some(match (self.kind, &self.target) {
+            (FaultKind::GpuFailed | FaultKind::GpuSlow, &Target::Gpu(node, gpu)) => Part::Gpu(node, gpu),
+            (FaultKind::NvLinkFailed | FaultKind::NvLinkReplays, &Target::Gpu(node, gpu)) => {
+                Part::NvLink(node, gpu)
+            }
+            (_, &Target::NvSwitch(node, chip)) => Part::NvSwitch(node, chip),
+            (_, &Target::Nic(node, nic)) => Part::Nic(node, nic),
+            (_, &Target::Leaf(leaf)) => Part::Leaf(leaf),
+            (_, &Target::Spine(spine)) => Part::Spine(spine),
             _ => return None,
         })
     }

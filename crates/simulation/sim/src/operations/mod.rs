@@ -24,7 +24,7 @@ pub mod validator;
 
 pub use automation::{Daemon, Finding, Mode, Tally};
 pub use readings::{GPU_MEMORY_MIB, GpuReading, PortCounters, Telemetry};
+pub use state::Operations;
 pub(crate) use state::PortWatch;
-pub use state::{Operations, Outage};
 
-pub use crate::faults::{Fault, FaultKind, Scope, fails_at_random};
+pub use crate::faults::{Fault, FaultKind, Outage, Scope, Target, fails_at_random};

@@ -2,26 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use imbl::Vector;
 use switchyard_model::{GpuSet, JobId, NodeId, SimDuration, SimTime};
 
 use super::reaper::Reaper;
-use super::{Daemon, Fault, FaultKind, Mode, Tally, fails_at_random};
+use super::{Daemon, FaultKind, Mode, Tally, fails_at_random};
+use crate::faults::{Outage, Outages};
 
 /// The interval between passes while the controller is blocked on accounting or out of threads.
 /// slurm-rca-bench (S01) observed starts taking "tens of seconds".
 const SLOW_PASSES: SimDuration = SimDuration::from_secs(30);
-
-/// A fault and its time.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outage {
-    /// The fault and its target.
-    pub fault: Fault,
-    /// When it began.
-    pub since: SimTime,
-    /// When it ended; `None` while it lasts.
-    pub until: Option<SimTime>,
-}
 
 /// What the exporter remembers of a port.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,8 +23,7 @@ pub(crate) struct PortWatch {
 /// The state of faults and daemons.
 #[derive(Clone, Debug, Default)]
 pub struct Operations {
-    active: Vec<Outage>,
-    past: Vector<Outage>,
+    pub(crate) faults: Outages,
     pub(crate) modes: [Mode; 3],
     pub(crate) acts_on_absent_evidence: bool,
     /// Whether a round of the monitor is scheduled.
@@ -50,27 +38,6 @@ pub struct Operations {
 }
 
 impl Operations {
-    /// The active faults, oldest first.
-    pub fn active(&self) -> &[Outage] {
-        &self.active
-    }
-
-    /// The faults that have ended, followed by the active ones.
-    pub fn outages(&self) -> impl Iterator<Item = &Outage> {
-        self.past.iter().chain(&self.active)
-    }
-
-    /// When the active fault of this kind began, on this node or on the whole cluster.
-    pub fn since(&self, kind: FaultKind, node: Option<NodeId>) -> Option<SimTime> {
-        let fits = |fault: &Fault| fault.kind == kind && (fault.node.is_none() || fault.node == node);
-        self.active.iter().find(|outage| fits(&outage.fault)).map(|outage| outage.since)
-    }
-
-    /// Whether this exact fault is active.
-    pub fn has(&self, fault: &Fault) -> bool {
-        self.active.iter().any(|outage| outage.fault == *fault)
-    }
-
     /// What a daemon may do.
     pub const fn mode(&self, daemon: Daemon) -> Mode {
         self.modes[daemon as usize]
@@ -99,7 +66,7 @@ impl Operations {
     fn has_reached(&self, after: fn(FaultKind) -> Option<u64>, now: SimTime) -> bool {
         let arrival =
             |outage: &Outage| Some(outage.since + SimDuration::from_secs(after(outage.fault.kind)?));
-        self.active.iter().filter_map(arrival).any(|at| at <= now)
+        self.faults.active().iter().filter_map(arrival).any(|at| at <= now)
     }
 
     /// When a pass requested for `at` actually runs.
@@ -111,19 +78,8 @@ impl Operations {
         next.map_or(at, SimTime::from_micros)
     }
 
-    pub(crate) fn begin(&mut self, fault: Fault, now: SimTime) {
-        self.active.push(Outage { fault, since: now, until: None });
-    }
-
-    /// Ends the active faults that match `picks`.
-    pub(crate) fn end(&mut self, now: SimTime, picks: &dyn Fn(&Fault) -> bool) {
-        for outage in self.active.extract_if(.., |outage| picks(&outage.fault)) {
-            self.past.push_back(Outage { until: Some(now), ..outage });
-        }
-    }
-
     pub(crate) fn makes_fail(&self, job: JobId) -> bool {
-        self.since(FaultKind::RandomFailures, None).is_some() && fails_at_random(job)
+        self.faults.since(FaultKind::RandomFailures, None).is_some() && fails_at_random(job)
     }
 
     pub(crate) fn part_ended(&mut self, node: NodeId, job: JobId, gpus: GpuSet) {

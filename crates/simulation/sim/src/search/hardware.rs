@@ -36,7 +36,7 @@ pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Option<Scenario
 /// The fault of a part, or the repair of one. It may be one that the world refuses.
 pub(super) fn draw(world: &World, chance: &mut Stream) -> Option<Command> {
     let mut below = |count: usize| chance.random_range(0..count.max(1) as u32);
-    let active = world.operations().active();
+    let active = world.all_faults().active();
     if below(3) == 0 {
         return Some(Command::Repair(active.get(below(active.len()) as usize)?.fault.clone()));
     }

@@ -11,7 +11,7 @@ use crate::world::World;
 /// Draws a fault, a repair or a daemon setting. The world may refuse it.
 pub(super) fn draw(world: &World, chance: &mut Stream) -> Option<Command> {
     let mut below = |count: usize| chance.random_range(0..count.max(1) as u32) as usize;
-    let active = world.operations().active();
+    let active = world.all_faults().active();
     Some(match below(6) {
         0 => Command::Repair(active.get(below(active.len()))?.fault.clone()),
         1 => Command::SetDaemon { daemon: Daemon::ALL[below(3)], mode: Mode::ALL[below(3)] },
@@ -30,7 +30,7 @@ pub(super) fn draw(world: &World, chance: &mut Stream) -> Option<Command> {
 pub(super) fn repairs(world: &World) -> Vec<Command> {
     let off = Daemon::ALL.map(|daemon| Command::SetDaemon { daemon, mode: Mode::Off });
     world
-        .operations()
+        .all_faults()
         .active()
         .iter()
         .map(|outage| Command::Repair(outage.fault.clone()))

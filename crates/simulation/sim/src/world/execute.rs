@@ -12,6 +12,7 @@ use crate::command_error::CommandError;
 use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::faults::Fault;
+use crate::faults::Target;
 use crate::net::LinkConditions;
 use crate::scenario::ListedJob;
 
@@ -84,7 +85,7 @@ impl World {
         }
         if let Command::BreakGpu { node, gpu, .. }
         | Command::ResetGpu { node, gpu }
-        | Command::Inject(Fault { node: Some(node), gpu: Some(gpu), .. }) = command
+        | Command::Inject(Fault { target: Target::Gpu(node, gpu), .. }) = command
         {
             let machine = self.context.fleet.node(*node);
             let gpus = machine.map_or(0, |node| node.capacity.gpus);

@@ -22,16 +22,16 @@ impl World {
     }
 
     /// The worst active fault of a part.
-    pub fn fault_of(&self, part: Part) -> Option<&Outage> {
+    pub(crate) fn fault_of(&self, part: Part) -> Option<&Outage> {
         let part = self.fabric()?.check(part).ok()?;
         let faults =
-            self.operations().active().iter().filter(|outage| self.part_of(&outage.fault) == Some(part));
+            self.all_faults().active().iter().filter(|outage| self.part_of(&outage.fault) == Some(part));
         faults.min_by_key(|outage| outage.fault.kind.entry().health != Some(Health::Failed))
     }
 
     /// The lines that past and present hardware faults write to a node's logs, with their placeholders filled in.
     pub fn fault_logs(&self, node: NodeId) -> impl Iterator<Item = (&Outage, &'static LogLine, String)> {
-        self.operations().outages().flat_map(move |outage| {
+        self.all_faults().iter().flat_map(move |outage| {
             let number = self.number_on_node(&outage.fault, node);
             let aborted = self
                 .context
@@ -73,7 +73,7 @@ impl World {
         let is_same = |other: &&Fault| {
             *other == fault || part.is_some() && other.kind == fault.kind && self.part_of(other) == part
         };
-        self.operations().active().iter().map(|outage| &outage.fault).find(is_same)
+        self.all_faults().active().iter().map(|outage| &outage.fault).find(is_same)
     }
 
     pub(super) fn check_part(&self, fault: &Fault) -> Result<(), CommandError> {

@@ -78,7 +78,7 @@ impl World {
         let is_certain = is_undisturbed(host, peer)
             && is_undisturbed(peer, host)
             && context.broken == Broken::default()
-            && context.operations.since(FaultKind::StaleKeys, None).is_none()
+            && context.operations.faults.since(FaultKind::StaleKeys, None).is_none()
             && context.idle_nodes.leader().is_none_or(|other| other == leader)
             && replica.controller()?.agrees_with(agent, replica.cluster_state()?);
         is_certain.then_some(leader)

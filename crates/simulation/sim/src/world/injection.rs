@@ -11,7 +11,7 @@ use crate::command::Intervention;
 use crate::command_error::CommandError;
 use crate::context::ScheduledEvent;
 use crate::endpoint::Endpoint;
-use crate::faults::{Fault, Phase};
+use crate::faults::{Fault, Phase, Target};
 
 /// The maximum number of active faults. Each round of the monitor checks all of them for each job.
 const FAULTS_MAX: usize = 256;
@@ -43,11 +43,11 @@ impl World {
             return Err(CommandError::FaultTarget(fault.kind));
         }
         self.check_part(fault)?;
-        if let Some(job) = fault.job.filter(|job| !self.context.truths.contains_key(job)) {
-            return Err(OrderError::NoSuchJob(job).into());
-        }
-        match &fault.account {
-            Some(account) if self.jobs.iter().all(|job| job.spec.account != *account) => {
+        match &fault.target {
+            Target::Job(job) if !self.context.truths.contains_key(job) => {
+                Err(OrderError::NoSuchJob(*job).into())
+            }
+            Target::Account(account) if self.jobs.iter().all(|job| job.spec.account != *account) => {
                 Err(CommandError::NoSuchAccount(Arc::clone(account)))
             }
             _ => Ok(()),
@@ -55,16 +55,18 @@ impl World {
     }
 
     pub(super) fn inject(&mut self, fault: &Fault) -> Result<(), CommandError> {
-        if let Some(job) = fault.job.filter(|job| self.cluster_state().has_ended(*job)) {
+        if let Target::Job(job) = fault.target
+            && self.cluster_state().has_ended(job)
+        {
             return Err(OrderError::HasEnded(job).into());
         }
         if self.active_twin(fault).is_some() {
             return Err(CommandError::FaultStands);
         }
-        if self.operations().active().len() == FAULTS_MAX {
+        if self.all_faults().active().len() == FAULTS_MAX {
             return Err(CommandError::TooManyFaults { limit: FAULTS_MAX });
         }
-        self.context.operations.begin(fault.clone(), self.context.now);
+        self.context.operations.faults.begin(fault.clone(), self.context.now);
         self.follow_fault(fault, Phase::Begin)?;
         self.fail_jobs_on_bad_memory();
         Ok(())
@@ -72,7 +74,7 @@ impl World {
 
     pub(super) fn repair(&mut self, fault: &Fault) -> Result<(), CommandError> {
         let fault = &self.active_twin(fault).ok_or(CommandError::NoSuchFault)?.clone();
-        self.context.operations.end(self.context.now, &|other| other == fault);
+        self.context.operations.faults.end(self.context.now, &|other| other == fault);
         self.follow_fault(fault, Phase::End)
     }
 
@@ -87,7 +89,8 @@ impl World {
         let context = &mut self.context;
         let mut site =
             Arc::clone(context.given_site.get_or_insert_with(|| Arc::clone(&context.environment.site)));
-        for account in context.operations.active().iter().filter_map(|outage| outage.fault.account.as_ref()) {
+        for outage in context.operations.faults.active() {
+            let Target::Account(account) = &outage.fault.target else { continue };
             let all = &mut Arc::make_mut(&mut site).associations;
             let place = all
                 .iter()
@@ -107,10 +110,10 @@ impl World {
     }
 
     pub(super) fn fail_jobs_on_bad_memory(&mut self) {
-        let faults = self.operations().active().iter().map(|outage| &outage.fault);
+        let faults = self.all_faults().active().iter().map(|outage| &outage.fault);
         let mut failing = Vec::new();
         for fault in faults.filter(|fault| fault.kind.fails_jobs()) {
-            let agent = fault.node.and_then(|node| self.agents.get(node.index()));
+            let agent = fault.target.node().and_then(|node| self.agents.get(node.index()));
             let jobs = agent
                 .into_iter()
                 .flat_map(Agent::running)
@@ -127,15 +130,21 @@ impl World {
         }
     }
 
+    /// The replicas, and then the nodes.
+    pub fn hosts(&self) -> impl Iterator<Item = Endpoint> {
+        let replicas = (0..self.replicas.len() as u32).map(|id| Endpoint::Replica(ReplicaId(id)));
+        replicas.chain((0..self.agents.len() as u32).map(|id| Endpoint::Node(NodeId(id))))
+    }
+
     pub(crate) fn set_power(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
         match phase {
-            Phase::Begin => self.crash(fault.host()),
-            Phase::End => self.boot(fault.host()),
+            Phase::Begin => self.crash(fault.target.host()),
+            Phase::End => self.boot(fault.target.host()),
         }
     }
 
     pub(crate) fn is_host_down(&self, fault: &Fault) -> bool {
-        match fault.host() {
+        match fault.target.host() {
             Endpoint::Replica(id) => self.replicas.get(id.index()).is_some_and(|replica| !replica.is_up()),
             Endpoint::Node(id) => self.agents.get(id.index()).is_some_and(|agent| !agent.is_up()),
             Endpoint::Login => false,
@@ -157,8 +166,9 @@ impl World {
                     return Err(CommandError::NodeIsDown(node_name(&self.context.fleet, id)));
                 }
                 agent.crash(&mut self.context);
-                let ends = |fault: &Fault| fault.node == Some(id) && fault.kind.entry().ends_with_power;
-                self.context.operations.end(self.context.now, &ends);
+                let ends =
+                    |fault: &Fault| fault.target.node() == Some(id) && fault.kind.entry().ends_with_power;
+                self.context.operations.faults.end(self.context.now, &ends);
             }
             Endpoint::Login => {}
         }
@@ -213,7 +223,8 @@ impl World {
     }
 
     pub(crate) fn gpu_state(&self, fault: &Fault) -> Option<GpuFault> {
-        self.agents.get(fault.node?.index())?.gpus().of(fault.gpu?)
+        let Target::Gpu(node, gpu) = fault.target else { return None };
+        self.agents.get(node.index())?.gpus().of(gpu)
     }
 
     /// Puts a GPU into a broken state, or resets it.
@@ -223,7 +234,7 @@ impl World {
         phase: Phase,
         state: GpuFault,
     ) -> Result<(), CommandError> {
-        let (node, gpu) = fault.node.zip(fault.gpu).ok_or(CommandError::FaultTarget(fault.kind))?;
+        let Target::Gpu(node, gpu) = fault.target else { return Err(CommandError::FaultTarget(fault.kind)) };
         let agent = find_agent(&mut self.agents, node)?;
         if !agent.is_up() {
             return Err(CommandError::GpuHasNoPower(node_name(&self.context.fleet, node)));
@@ -240,20 +251,18 @@ impl World {
     }
 
     pub(crate) fn set_leaf(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
-        let rack = fault.rack.ok_or(CommandError::FaultTarget(fault.kind))?;
+        let Target::Rack(rack) = fault.target else { return Err(CommandError::FaultTarget(fault.kind)) };
         let changed = self.context.net.set_leaf(rack, phase == Phase::End);
         require_change(changed, phase, CommandError::IsOut, CommandError::IsNotOut)
     }
 
     /// All hosts on a power feed go down together, and boot together.
     pub(crate) fn set_feed(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
-        let feed = fault.feed.ok_or(CommandError::FaultTarget(fault.kind))?;
+        let Target::Feed(feed) = fault.target else { return Err(CommandError::FaultTarget(fault.kind)) };
         let dark = &mut self.context.dark_feeds;
         let changed = if phase == Phase::Begin { dark.insert(feed) } else { dark.remove(&feed) };
         require_change(changed, phase, CommandError::IsOut, CommandError::IsNotOut)?;
-        let replicas = (0..self.replicas.len() as u32).map(|id| Endpoint::Replica(ReplicaId(id)));
-        let nodes = (0..self.agents.len() as u32).map(|id| Endpoint::Node(NodeId(id)));
-        for host in replicas.chain(nodes) {
+        for host in Vec::from_iter(self.hosts()) {
             let awaits_repair = matches!(host, Endpoint::Node(node) if self.node_failure(node).is_some());
             if self.context.net.hosts().feed(host) == Some(feed) && !awaits_repair {
                 // A host that was already down boots with the rest.
@@ -281,8 +290,8 @@ impl World {
 
     pub(crate) fn set_paused(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
         match phase {
-            Phase::Begin => self.pause(fault.host()),
-            Phase::End => self.resume(fault.host()),
+            Phase::Begin => self.pause(fault.target.host()),
+            Phase::End => self.resume(fault.target.host()),
         }
     }
 

@@ -9,6 +9,7 @@ use crate::agent::Agent;
 use crate::cluster_state::{JobRecord, NodeReason, Op, Order};
 use crate::context::ScheduledEvent;
 use crate::event::Event;
+use crate::faults::Target;
 use crate::operations::attribution::{ALERT_PER_SECOND, ALERT_WINDOW_SECS, Attribution};
 use crate::operations::reaper::{self, Allocation, Reason, Sample, Verdict};
 use crate::operations::validator::{Probe, Severity, validate};
@@ -65,7 +66,7 @@ impl World {
         }
         let operations = &mut self.context.operations;
         operations.is_monitored = false;
-        if !operations.active().is_empty()
+        if !operations.faults.active().is_empty()
             || operations.modes != [Mode::Off; 3]
             || !operations.drained.is_empty()
         {
@@ -88,7 +89,9 @@ impl World {
         }
         let context = &mut self.context;
         let (state, operations) = (context.recorder.cluster_state(), &mut context.operations);
-        operations.end(context.now, &|fault| fault.job.is_some_and(|job| state.has_ended(job)));
+        operations
+            .faults
+            .end(context.now, &|fault| matches!(fault.target, Target::Job(job) if state.has_ended(job)));
         let is_asking = self.login.unanswered() > 0;
         operations.drained.retain(|node| is_asking || state.is_drained(*node));
         let is_drained = |node: &&NodeId| state.is_drained(**node);
@@ -123,9 +126,9 @@ impl World {
 
     fn check_health(&mut self) {
         let hung =
-            self.operations().active().iter().filter(|outage| outage.fault.kind == FaultKind::DriverHang);
+            self.all_faults().active().iter().filter(|outage| outage.fault.kind == FaultKind::DriverHang);
         let is_up = |node: &NodeId| self.agents.get(node.index()).is_some_and(Agent::is_up);
-        for node in hung.filter_map(|outage| outage.fault.node).filter(is_up).collect::<Vec<_>>() {
+        for node in hung.filter_map(|outage| outage.fault.target.node()).filter(is_up).collect::<Vec<_>>() {
             if !self.cluster_state().is_drained(node) {
                 self.context.emit(Event::Found(Finding::HealthCheckFailed { node }));
             }
@@ -185,7 +188,7 @@ impl World {
     pub(super) fn run_epilogs(&mut self) {
         for (node, job, gpus) in std::mem::take(&mut self.context.operations.epilogs) {
             let operations = self.operations();
-            let is_readable = operations.since(FaultKind::TelemetryUnreadable, Some(node)).is_none();
+            let is_readable = operations.faults.since(FaultKind::TelemetryUnreadable, Some(node)).is_none();
             let probe =
                 |slot| (slot, if is_readable { self.probe_gpu(node, slot) } else { Probe::Unreadable });
             let (probes, enforced) = (
@@ -206,7 +209,7 @@ impl World {
     }
 
     fn watch_port(&mut self, node: NodeId) {
-        let has = |kind| self.operations().since(kind, Some(node)).is_some();
+        let has = |kind| self.all_faults().since(kind, Some(node)).is_some();
         let is_blind =
             [FaultKind::TelemetryMissing, FaultKind::TelemetryLate, FaultKind::TelemetryUnreadable]
                 .into_iter()

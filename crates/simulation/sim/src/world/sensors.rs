@@ -5,6 +5,7 @@ use switchyard_model::{GpuFault, JobId, NodeId, RunDigest, SimDuration, SimTime}
 
 use super::World;
 use crate::agent::Agent;
+use crate::faults::Target;
 use crate::faults::{Fault, FaultKind, NORMAL_UTILIZATION};
 use crate::operations::attribution::{Attribution, attribute};
 use crate::operations::validator::Probe;
@@ -31,8 +32,8 @@ impl World {
     fn slowest_fault(&self, job: JobId, at: SimTime) -> Option<FaultKind> {
         let placement = &self.cluster_state().job(job)?.placement;
         let outages = self
-            .operations()
-            .outages()
+            .all_faults()
+            .iter()
             .filter(|outage| outage.since <= at && outage.until.is_none_or(|until| at < until));
         outages
             .map(|outage| &outage.fault)
@@ -43,7 +44,7 @@ impl World {
 
     /// What the driver of a node answers for one of its GPUs.
     pub fn probe_gpu(&self, node: NodeId, slot: u32) -> Probe {
-        let answers = self.operations().since(FaultKind::DriverHang, Some(node)).is_none();
+        let answers = self.all_faults().since(FaultKind::DriverHang, Some(node)).is_none();
         let Some(agent) = self.agents.get(node.index()).filter(|agent| agent.is_up() && answers) else {
             return Probe::Unreadable;
         };
@@ -51,16 +52,16 @@ impl World {
         let device = self.fabric().and_then(|fabric| fabric.device(node, slot));
         let physical = device.map_or(slot, |device| device.gpu);
         if broken == Some(GpuFault::OffBus)
-            || self.operations().has(&Fault::on_part(FaultKind::GpuFailed, Part::Gpu(node, physical)))
+            || self.all_faults().has(&Fault::on_part(FaultKind::GpuFailed, Part::Gpu(node, physical)))
             || self.fleet().node(node).is_none_or(|node| slot >= node.capacity.gpus)
         {
             return Probe::Absent;
         }
         let mut gpu = self.load_of(agent, node, slot);
         gpu.uncorrectable_dram = (broken == Some(GpuFault::MemoryError)).into();
-        let faults = self.operations().active().iter().map(|outage| &outage.fault);
+        let faults = self.all_faults().active().iter().map(|outage| &outage.fault);
         let number = |fault: &Fault| if fault.kind.is_hardware() { physical } else { slot };
-        for fault in faults.filter(|fault| (fault.node, fault.gpu) == (Some(node), Some(number(fault)))) {
+        for fault in faults.filter(|fault| fault.target == Target::Gpu(node, number(fault))) {
             (fault.kind.entry().gpu_reading)(&mut gpu);
         }
         gpu.uncorrectable_lifetime = gpu.uncorrectable_sram + gpu.uncorrectable_dram;
@@ -116,8 +117,8 @@ impl World {
     }
 
     pub(super) fn sequence_errors(&self, node: NodeId, at: SimTime) -> u64 {
-        let here = |fault: &Fault| (fault.kind, fault.node) == (FaultKind::PortErrors, Some(node));
-        let outages = self.operations().outages().filter(|outage| here(&outage.fault));
+        let here = |fault: &Fault| fault.kind == FaultKind::PortErrors && fault.target == Target::Node(node);
+        let outages = self.all_faults().iter().filter(|outage| here(&outage.fault));
         let millis =
             outages.map(|outage| outage.until.unwrap_or(at).min(at).since(outage.since).as_micros() / 1_000);
         millis.sum::<u64>() * ERRORS_PER_SECOND / 1_000
@@ -125,7 +126,7 @@ impl World {
 
     /// The current sample from a node's collector, if any. A delayed sample has an old timestamp but current values.
     pub fn telemetry(&self, node: NodeId) -> Option<Telemetry> {
-        let has = |kind| self.operations().since(kind, Some(node)).is_some();
+        let has = |kind| self.all_faults().since(kind, Some(node)).is_some();
         if has(FaultKind::TelemetryMissing) || !self.agents.get(node.index())?.is_up() {
             return None;
         }
@@ -150,7 +151,7 @@ impl World {
     pub fn port_attribution(&self, node: NodeId) -> Attribution {
         let agent = self.agents.get(node.index());
         let users: Vec<JobId> = agent.into_iter().flat_map(Agent::running).map(|part| part.job).collect();
-        let is_readable = self.operations().since(FaultKind::TelemetryUnreadable, Some(node)).is_none();
+        let is_readable = self.all_faults().since(FaultKind::TelemetryUnreadable, Some(node)).is_none();
         attribute(is_readable.then_some(&users), self.operations().acts_on_absent_evidence())
     }
 

@@ -85,7 +85,7 @@ impl World {
         if let Some(share) = record.placement.0.iter().find(is_missing) {
             return Some(StallCause::Node(share.node));
         }
-        let has_faults = !self.operations().active().is_empty() && !self.has_hidden_faults();
+        let has_faults = !self.visible_faults().active().is_empty();
         if has_faults
             && (self.speed_of(part.job, now) == 0
                 || self.fabric().is_some_and(|fabric| fabric.rate(part.job) == Rate::ZERO))

@@ -4,18 +4,17 @@ use std::collections::BTreeSet;
 
 use crate::harness::{assert_sound, job, pass, world};
 use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
-use switchyard_sim::faults::{Fault, FaultKind, Phase, Scope, When};
-use switchyard_sim::{Command, CommandError};
+use switchyard_sim::faults::{Fault, FaultKind, Phase, Scope, Silence, Target, When};
+use switchyard_sim::{Command, CommandError, Endpoint, Intervention};
 
 fn example(kind: FaultKind) -> Fault {
-    let mut fault = Fault::on(kind, NodeId(1), 3, JobId(1), "a");
-    match kind.scope() {
-        Scope::Replica | Scope::Host => fault.replica = Some(ReplicaId(2)),
-        Scope::Rack => fault.rack = Some(RackId(0)),
-        Scope::Feed => fault.feed = Some(0),
-        _ => {}
-    }
-    fault
+    let target = match kind.scope() {
+        Scope::Replica | Scope::Host => Target::Replica(ReplicaId(2)),
+        Scope::Rack => Target::Rack(RackId(0)),
+        Scope::Feed => Target::Feed(0),
+        _ => return Fault::on(kind, NodeId(1), 3, JobId(1), "a"),
+    };
+    Fault { kind, target }
 }
 
 #[test]
@@ -24,7 +23,7 @@ fn every_fault_is_active_from_its_start_to_its_repair() {
     pass(&mut healthy, 20);
     for &kind in FaultKind::CATALOG.iter().filter(|kind| !kind.is_hardware()) {
         let (mut world, fault) = (healthy.clone(), example(kind));
-        assert!(!fault.is_active(&world), "{kind:?}");
+        assert!(!world.visible_faults().has(&fault), "{kind:?}");
         for phase in [Phase::Begin, Phase::End] {
             let Some(command) = fault.command(phase) else {
                 assert_eq!((kind, phase), (FaultKind::GpuOffBus, Phase::End));
@@ -32,12 +31,59 @@ fn every_fault_is_active_from_its_start_to_its_repair() {
             };
             assert_eq!(command.fault(), Some((fault.clone(), phase)));
             assert_eq!(world.apply(command.clone()), Ok(()), "{command:?}");
-            assert_eq!(fault.is_active(&world), phase == Phase::Begin, "{command:?}");
+            assert_eq!(world.visible_faults().has(&fault), phase == Phase::Begin, "{command:?}");
             assert!(world.apply(command.clone()).is_err(), "{command:?} was accepted twice");
             pass(&mut world, 5);
         }
         assert_sound(&world);
     }
+}
+
+#[test]
+fn a_fault_silences_exactly_the_hosts_that_stop_answering() {
+    let healthy = world(1, 3, 2, vec![job(1, 0, 600, 900, 2)]);
+    for &kind in FaultKind::CATALOG.iter().filter(|kind| !kind.is_hardware()) {
+        let (mut world, command) = (healthy.clone(), example(kind).command(Phase::Begin).unwrap());
+        world.apply(command.clone()).unwrap();
+        let is_up = |host: &Endpoint| match *host {
+            Endpoint::Replica(id) => world.replicas()[id.index()].is_up(),
+            _ => world.agents()[host.node().unwrap().index()].is_up(),
+        };
+        let silent =
+            world.hosts().filter(|host| !is_up(host) || world.network().is_cut(*host, Endpoint::Login));
+        assert_eq!(command.silenced(&world), silent.collect(), "{kind:?}");
+        assert_eq!(
+            command.silence() == Some(Silence::Killed),
+            !world.hosts().all(|host| is_up(&host)),
+            "{kind:?}"
+        );
+        assert_eq!(command.repair(), example(kind).command(Phase::End));
+        assert_eq!(Command::Heal.repairs(&command), kind == FaultKind::LeafDown);
+    }
+}
+
+#[test]
+fn no_hidden_fault_is_visible() {
+    for &kind in FaultKind::CATALOG.iter().filter(|kind| !kind.is_hardware()) {
+        let (mut world, fault) = (world(1, 3, 2, vec![job(1, 0, 600, 900, 2)]), example(kind));
+        world.hide(&[Intervention { at: world.now(), command: fault.command(Phase::Begin).unwrap() }]);
+        pass(&mut world, 20);
+        let visible = world.visible_faults();
+        assert!(!visible.has(&fault) && visible.active().is_empty() && !visible.has_any_begun(), "{kind:?}");
+        assert_eq!(world.all_faults().has(&fault), FaultKind::ALL.contains(&kind), "{kind:?}");
+    }
+}
+
+#[test]
+fn a_stored_fault_has_one_target_and_is_written_as_it_was_read() {
+    for kind in FaultKind::injectable() {
+        let text = serde_json::to_string(&example(kind)).unwrap();
+        assert_eq!(serde_json::from_str::<Fault>(&text).unwrap(), example(kind));
+    }
+    let text = serde_json::to_string(&example(FaultKind::NicSlow)).unwrap();
+    assert_eq!(text, r#"{"fault":"nic_slow","node":"n1","nic":3}"#);
+    let error = serde_json::from_str::<Fault>(r#"{"fault": "job_hung", "job": 1, "spine": 2}"#).unwrap_err();
+    assert!(error.to_string().contains("The fault job_hung takes a job."), "{error}");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Silent faults and daemons in a running world: each changes what the real one changes, and no more.
 
 use switchyard_model::{JobId, NodeId, Outcome, SimTime};
+use switchyard_sim::faults::Scope;
 use switchyard_sim::operations::{Daemon, Fault, FaultKind, Finding, Mode};
 use switchyard_sim::{Command, CommandError, Event, History, Intervention, JobState, Scenario, World};
 
@@ -148,7 +149,7 @@ fn a_hung_driver_fails_the_health_check_until_its_node_restarts() {
         (JobState::Running, vec![Finding::HealthCheckFailed { node: NodeId(0) }])
     );
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
-    assert_eq!(world.operations().active(), []);
+    assert_eq!(world.all_faults().active(), []);
 }
 
 /// The world five hours into a seven-hour job on two nodes.
@@ -156,8 +157,7 @@ fn reaped(mode: Mode, kind: FaultKind, acts_on_absent_evidence: bool) -> World {
     let mut world = world(&[(10, 2, 25_200)]);
     switch(&mut world, Daemon::Reaper, mode);
     drop(world.apply(Command::ActOnAbsentEvidence(acts_on_absent_evidence)));
-    let mut fault = fault(&world, kind);
-    fault.node = None;
+    let fault = if kind.scope() == Scope::AnyNodes { Fault::new(kind) } else { fault(&world, kind) };
     world.apply(Command::Inject(fault)).unwrap();
     run_to(&mut world, 18_030);
     world

@@ -48,7 +48,7 @@ fn every_part_can_fail_and_be_repaired() {
             let command = fault.command(phase).unwrap();
             world.apply(command.clone()).unwrap();
             assert_eq!(world.fabric().unwrap().health(part), health);
-            assert_eq!(fault.is_active(&world), phase == Phase::Begin);
+            assert_eq!(world.visible_faults().has(&fault), phase == Phase::Begin);
             assert!(world.apply(command).is_err(), "{kind:?} was accepted twice");
             pass(&mut world, 5);
         }
@@ -138,7 +138,7 @@ fn a_part_that_does_not_exist_is_refused() {
     assert!(refusal.contains("doesn't exist on this hardware"), "{refusal}");
     let refusal = apply(&mut world, json!({"inject": {"fault": "nic_slow", "node": "n0"}}));
     assert_eq!(refusal, Err(CommandError::FaultTarget(FaultKind::NicSlow)));
-    assert!(world.operations().active().is_empty());
+    assert!(world.all_faults().active().is_empty());
 }
 
 #[test]
