@@ -9,7 +9,7 @@ use switchyard_controls::scenes::side_by_side::{LEFT, Pair};
 use switchyard_panels::{PageView, QueuePlace, SidePlaces, SidesUi, Stage};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::lane::{Block, Lane, queue_blocks};
-use switchyard_view::layout::pick::pick;
+use switchyard_view::layout::pick::pick_at;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::scene_state::SceneState;
 use switchyard_view::scenes::side_by_side::SideOption;
@@ -130,7 +130,7 @@ impl Split {
     ) -> Option<Thing> {
         let (scene, projection) =
             self.second_at(at).map_or((main, projection), |second| (second.scene(), second.projection()));
-        let (thing, _) = pick(scene, &projection.ray(at))?;
+        let thing = pick_at(scene, projection, at)?;
         let job = || {
             let node = scene.node(self.panes.and(thing.node())?)?;
             let slot =

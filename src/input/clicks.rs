@@ -36,7 +36,7 @@ fn read_clicks(
     for click in clicks.read().filter(|_| around.0.controls != Controls::None) {
         intents.write_batch(split.before_click(click.thing, click.at).map(IntentMessage));
         intents.write(IntentMessage(match (click.button, click.thing) {
-            (MouseButton::Right, on) => {
+            (MouseButton::Right, on) | (_, on @ Some(Thing::Wire(_))) => {
                 Intent::ShowMenu(Some(MenuPlace { on, at: (click.at.x, click.at.y) }))
             }
             (_, Some(thing)) if click.adds => Intent::SelectAlso(thing),

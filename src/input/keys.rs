@@ -10,7 +10,7 @@ use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, PresentIntent, Tab};
 use switchyard_controls::keymap::{Key, intent_of, key_of};
 use switchyard_view::embed::Controls;
-use switchyard_view::layout::stepping::{Direction, step_node, step_part};
+use switchyard_view::layout::stepping::{Direction, step_node, step_part, step_wire};
 
 use crate::app::InputSource;
 use crate::platform::gui::EguiContext;
@@ -142,10 +142,16 @@ fn read_keys(
         // A clicker's blank-screen button sends one of these.
         if page.has_slides() && matches!(key, Some(Key::Char('b' | '.'))) {
             intents.write(IntentMessage(Intent::Present(PresentIntent::ToggleBlank)));
-        } else if let Some(Key::Char(letter @ ('q' | 'y'))) = key {
+        } else if let Some(Key::Char(letter @ ('q' | 'y' | ';' | ':'))) = key {
             let has_shift = held.any_pressed([KeyCode::ShiftLeft, KeyCode::ShiftRight]);
-            let direction = if has_shift { Direction::Backward } else { Direction::Forward };
-            let step = if letter == 'y' { step_node } else { step_part };
+            // Some keyboards need Shift for a semicolon.
+            let is_backward = letter == ':' || has_shift && letter != ';';
+            let direction = if is_backward { Direction::Backward } else { Direction::Forward };
+            let step = match letter {
+                'y' => step_node,
+                'q' => step_part,
+                _ => step_wire,
+            };
             for intent in step(&scene.0, page.selected(), direction) {
                 intents.write(IntentMessage(intent));
             }

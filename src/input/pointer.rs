@@ -12,6 +12,7 @@ use crate::app::InputSource;
 use crate::features::split::Split;
 use crate::state::display::InputCapture;
 use crate::state::messages::{Clicked, IntentMessage};
+use crate::state::page::Page;
 
 /// How far the pointer may move between press and release of a click, in pixels.
 const STILL: f32 = 5.0;
@@ -29,14 +30,16 @@ fn hover(
     captured: Res<InputCapture>,
     window: Single<&Window>,
     (projection, split): (Res<Projection>, Res<Split>),
-    buttons: Res<ButtonInput<MouseButton>>,
+    (buttons, page): (Res<ButtonInput<MouseButton>>, Res<Page>),
     mut hovered: ResMut<Hovered>,
 ) {
     let free = !captured.pointer && !buttons.any_pressed([MouseButton::Left, MouseButton::Right]);
     let thing = (window.cursor_position())
         .filter(|_| free)
         .and_then(|at| split.pick(&scene.0, &projection, at, MouseButton::Left));
-    hovered.set_if_neq(Hovered(thing));
+    // A wire stays lit while its menu is open.
+    let in_menu = page.layers().menu.and_then(|menu| menu.on).filter(|thing| matches!(thing, Thing::Wire(_)));
+    hovered.set_if_neq(Hovered(thing.or(in_menu)));
 }
 
 fn click(
@@ -119,6 +122,7 @@ fn double_click(
         *last = (!again).then_some((*click, now));
         match (click.thing, click.thing.and_then(Thing::node)) {
             _ if !again => {}
+            (Some(Thing::Wire(_)), _) => {}
             (_, Some(node)) if scene.0.hardware.open_node() == Some(node) => {}
             (_, Some(node)) => drop(intents.write(IntentMessage(Intent::OpenNode(Some(node))))),
             (Some(thing), None) => drop(requests.write(LookAt::Thing(thing))),

@@ -59,6 +59,14 @@ fn the_camera_comes_back_after_an_election_and_the_logs_move_on() {
 }
 
 #[test]
+fn a_paused_run_shows_the_whole_cluster_long_after_an_election() {
+    let mut app = TestApp::paused();
+    app.press(Intent::KillLeader);
+    skip(&mut app, 130.0);
+    assert!(captions(&app).shown().title.contains("new leader") && !scene(&app).staging.hides_queue);
+}
+
+#[test]
 fn a_selection_ends_when_it_is_acted_on() {
     let (mut app, rack) = (TestApp::paused(), Thing::Rack(RackId(5)));
     app.press(Intent::Select(Some(rack))).press(Intent::Kill(Thing::Node(NodeId(0))));
@@ -99,7 +107,7 @@ fn a_click_on_the_crown_offers_to_kill_the_leader() {
 }
 
 #[test]
-fn the_whole_queue_is_drawn_and_only_backfill_circles_a_few_jobs() {
+fn the_whole_queue_is_drawn_and_a_few_jobs_are_circled() {
     let mut app = TestApp::paused();
     let circled = |app: &TestApp| app.state()["captions"]["ringed"].as_array().unwrap().len();
     app.press(Intent::ToggleBackfill);
@@ -109,7 +117,6 @@ fn the_whole_queue_is_drawn_and_only_backfill_circles_a_few_jobs() {
         app.press(Intent::Kill(Thing::Rack(RackId(rack))));
     }
     skip(&mut app, 900.0);
-    assert_eq!(circled(&app), 0);
     let (state, pending) = (app.state(), scene(&app).pending);
     assert_eq!(queue_blocks(scene(&app)).len(), pending.min(MOST_JOBS));
     let label = format!("+{} more", pending - 12);

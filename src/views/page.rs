@@ -5,6 +5,7 @@ use bevy::prelude::*;
 use switchyard_actions::commands::attributed;
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::camera::Projection;
 use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Coloring, Tab};
 use switchyard_controls::location::Location;
@@ -22,7 +23,7 @@ use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::{LegendView, marks_of};
-use switchyard_view::menu::MenuView;
+use switchyard_view::menu::{MenuView, subject_of};
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::options::ViewOptions;
 use switchyard_view::scene_builder::Subject;
@@ -64,6 +65,7 @@ pub(super) struct PageSources<'w> {
     observed: Res<'w, Observed>,
     captions: Res<'w, Captions>,
     scene: Res<'w, CurrentScene>,
+    projection: Res<'w, Projection>,
     page: Res<'w, Page>,
     baseline: Res<'w, Baseline>,
     labs: Res<'w, Labs>,
@@ -191,7 +193,10 @@ impl PageSources<'_> {
             inspector,
             cards: Cards::of(world, simulation.scene_builder.job_colors(), subject, in_caption),
             loading: None,
-            menu: page.layers().menu.map(|place| MenuView::of(world, place)),
+            menu: page.layers().menu.map(|place| MenuView {
+                subject: place.on.and_then(|thing| subject_of(&scene.0, &self.projection, thing)),
+                ..MenuView::of(world, place)
+            }),
         }
     }
 

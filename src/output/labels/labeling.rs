@@ -6,7 +6,7 @@ use switchyard_cluster3d::camera::Projection;
 use switchyard_panels::{Overlay, ScreenLabel};
 use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
 use switchyard_view::layout::control::wire;
-use switchyard_view::layout::labels::{Label, pile_label};
+use switchyard_view::layout::labels::{Label, partition_labels, pile_label};
 use switchyard_view::layout::pick::Bounds;
 use switchyard_view::scene_notes::SceneNote;
 use switchyard_view::scene_state::{Role, SceneState};
@@ -93,6 +93,13 @@ impl Labeling<'_> {
         let label = pile_label(self.scene).filter(|label| self.shows(label.at));
         let label = label.and_then(|label| self.on_screen(&label));
         self.overlay.names(label.as_slice(), self.scene.palette)
+    }
+
+    /// Names the sides of a partition. Like the pile's label, these come and go with what they name.
+    pub(super) fn partition(&mut self) -> Placed {
+        let labels = partition_labels(self.scene).into_iter().filter(|label| self.shows(label.at));
+        let labels: Vec<_> = labels.filter_map(|label| self.on_screen(&label)).collect();
+        self.overlay.names(&labels, self.scene.palette)
     }
 
     pub(super) fn names(&mut self, labels: &[Label]) -> Placed {

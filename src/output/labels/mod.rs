@@ -75,6 +75,9 @@ fn draw(
     let Some(free) = free.0.filter(|_| !simulation.is_covered() && page.page().is_none()) else {
         return Ok(());
     };
+    if hovered.0.is_some() && page.options.controls != Controls::None {
+        ctx.set_cursor_icon(egui::CursorIcon::PointingHand);
+    }
     // A lab, a slide or a close-up refers to its labels, so it needs each one as soon as it applies.
     let is_scripted = labs.view().is_some() || page.has_slides();
     let plays = simulation.playback.is_playing() && !is_scripted && !captions.shown().topic.is_requested();
@@ -113,6 +116,7 @@ fn draw(
     };
     drawn.labels.extend(pile);
     if close_up.is_none() {
+        drawn.labels.extend(labeling.partition());
         drawn.labels.extend(labeling.services());
     }
     labeling.protect(&subjects.0);

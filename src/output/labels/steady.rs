@@ -3,7 +3,7 @@
 //! What a label points at changes with every job that starts or ends. So a label stays with its subject for as long as its text is
 //! true of it, and then stays away for a while instead of moving on.
 
-use switchyard_view::captions::{Anchor, Note};
+use switchyard_view::captions::{Anchor, Caption, Note, Topic};
 
 use switchyard_cluster3d::camera::Projection;
 
@@ -28,7 +28,7 @@ pub(super) struct Steady {
     /// The names that have left, and until when they stay away.
     resting: Vec<(String, f32)>,
     /// The caption and the camera of the last frame.
-    view: Option<(String, Projection)>,
+    view: Option<(Topic, Option<String>, Projection)>,
     /// Whether the visitor or the story has changed what is shown, so that any label may go anywhere.
     is_free: bool,
 }
@@ -39,7 +39,9 @@ fn name_of(text: &str) -> String {
 
 impl Steady {
     /// Starts a frame at `secs` on the wall clock. Only a run that `plays` by itself is steadied.
-    pub(super) fn begin(&mut self, secs: f32, view: (String, Projection), plays: bool) {
+    pub(super) fn begin(&mut self, secs: f32, caption: &Caption, projection: Projection, plays: bool) {
+        // The words about the gap change with the first job in the queue, but their subject stays the same.
+        let view = (caption.topic, (!caption.focus.shows_gap).then(|| caption.text()), projection);
         let left = self.before.iter().filter(|old| self.now.iter().all(|new| new.name != old.name));
         // The labels that made way for a new caption or another view haven't blinked.
         if !self.is_free {

@@ -17,7 +17,7 @@ use switchyard_panels::{PageUi, PenView, SetUp, Stage, blank_ui, draw_digits, pe
 use switchyard_sim::Endpoint;
 use switchyard_view::clues::CluePlaces;
 use switchyard_view::embed::Controls;
-use switchyard_view::layout::stroke::hosts;
+use switchyard_view::layout::stroke::Targets;
 
 use crate::app::{AppSystems, Drawing, InputSource};
 use crate::driver::Simulation;
@@ -29,7 +29,7 @@ use crate::features::terminal::Terminal;
 use crate::output::labels::Drawn;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::state::display::{CurrentPage, CurrentSurroundings, InputCapture, Look, OnPage, PanelIntents};
+use crate::state::display::{CurrentPage, CurrentSurroundings, InputCapture, Look, PanelIntents};
 use crate::state::messages::IntentMessage;
 use crate::state::page::Page;
 use crate::views::captions::Captions;
@@ -142,13 +142,10 @@ fn draw(
     let Some(free) = drawn.free else { return Ok(()) };
     let free = split.lay_out((ctx, view, free), cluster, stage);
     if let Some(direction) = page.layers().pen {
-        let hosts: Vec<_> = hosts(&scene.0)
-            .into_iter()
-            .filter_map(|(host, at)| Some((host, projection.on_page(at)?)))
-            .collect();
+        let targets = Targets::of(&scene.0, &projection);
         let name = |side: &BTreeSet<Endpoint>| side_name(simulation.world().fleet(), side);
         let replaces = page.details().is_none() && is_partitioned(simulation.world());
-        pen_ui(ctx, free, &PenView { direction, replaces, hosts: &hosts, name: &name }, &mut intents.0);
+        pen_ui(ctx, free, &PenView { direction, replaces, targets, name: &name }, &mut intents.0);
     }
     free_rect.set_if_neq(FreeRect(Some(on_canvas(free))));
     Ok(())

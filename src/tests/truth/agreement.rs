@@ -1,10 +1,11 @@
 //! Checks that the parts of the page agree with each other: on the run that they compare with, and on each node's state.
 
+use switchyard_actions::quorum::are_connected;
 use switchyard_controls::intent::Intent;
 use switchyard_fabric::Part;
 use switchyard_model::{NodeId, SimDuration};
-use switchyard_sim::Command;
 use switchyard_sim::faults::{Fault, FaultKind};
+use switchyard_sim::{Command, Endpoint};
 use switchyard_view::captions::Topic;
 use switchyard_view::scene_state::{Health, SceneState};
 
@@ -41,7 +42,8 @@ pub(super) fn nodes(oracle: &Oracle<'_>, picture: &SceneState) -> Result<(), Str
         SimDuration::from_micros(world.timing().suspect_micros) + world.timing().election_timeout_max();
     let detection = DETECTION.max(timeouts);
     // In the hall, nodes fail and return by themselves at any moment.
-    let is_settled = oracle.leader().is_some()
+    let reaches_terminal = |leader| are_connected(world, Endpoint::Login, Endpoint::Replica(leader));
+    let is_settled = oracle.leader().is_some_and(reaches_terminal)
         && world.reliability().is_none_or(|settings| settings.failure_rate <= 0.0)
         && world.now().since(world.interventions().last().map_or(world.began(), |last| last.at)) >= detection;
     if !is_settled {

@@ -25,6 +25,8 @@ const JUMP: f32 = 60.0;
 #[derive(Clone, Default, PartialEq)]
 struct Frame {
     lines: [String; 2],
+    /// Without backfill, the caption follows whichever job is first. The clock only waits for it during the first minute.
+    follows_queue: bool,
     /// The name and the middle of each label over the scene.
     labels: Vec<(String, Pos2)>,
     /// The camera's target and distance in centimeters, and whether services are sliding into the scene.
@@ -64,8 +66,14 @@ impl Visit {
         let view = resources.resource::<Orbit>().now;
         Frame {
             lines: [caption.title.clone(), caption.body.clone()],
-            // The pile's label comes, moves and goes with the pile.
-            labels: labels.into_iter().flatten().map(label).filter(|(name, _)| name != "more").collect(),
+            follows_queue: caption.title.contains(" no job may pass ") && caption.lifetime.is_none(),
+            // The pile's label and the numbers of the circled jobs come, move and go with their jobs.
+            labels: labels
+                .into_iter()
+                .flatten()
+                .map(label)
+                .filter(|(name, _)| name != "more" && !name.is_empty())
+                .collect(),
             camera: (
                 view.target.extend(view.distance).to_array().map(|meters| (100.0 * meters) as i32),
                 resources.resource::<CurrentScene>().0.chain_slide > 0.0,
@@ -91,11 +99,13 @@ fn caption_defects(mut before: [String; 2], frames: &[Frame]) -> Vec<String> {
         let new = lines.iter().filter(|line| !before.contains(line));
         let words = new.flat_map(|line| line.split_whitespace()).count();
         // A message that the page is working leaves when the work is done.
-        if !lines[0].ends_with('…') && shown < words as f32 / WORDS_PER_SECOND {
+        if !lines[0].ends_with('…') && !next[0].follows_queue && shown < words as f32 / WORDS_PER_SECOND {
             defects.push(format!("{lines:?} has {words} new words, but left after {shown:.1} s"));
         }
         let mut pairs = lines.iter().zip(&next[0].lines);
-        if pairs.any(|(old, new)| old != new && without_numbers(old) == without_numbers(new)) {
+        if !next[0].follows_queue
+            && pairs.any(|(old, new)| old != new && without_numbers(old) == without_numbers(new))
+        {
             defects.push(format!("the numbers of {lines:?} changed to {:?}", next[0].lines));
         }
         before.clone_from(lines);

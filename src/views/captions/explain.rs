@@ -11,7 +11,7 @@ use switchyard_view::announce::Topic;
 use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, explain};
 use switchyard_view::captions::{Caption, Offer};
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::layout::details::{Detail, pick_detail};
+use switchyard_view::layout::details::pick_detail;
 use switchyard_view::legend::team_of;
 use switchyard_view::scene_state::SceneState;
 
@@ -46,7 +46,7 @@ impl Explanation {
 
 pub(super) fn answer(
     (simulation, scene, projection): (Res<Simulation>, Res<CurrentScene>, Res<Projection>),
-    (time, selected): (Res<Time<Real>>, Res<Selected>),
+    time: Res<Time<Real>>,
     mut messages: MessageReader<TourMessage>,
     mut clicks: MessageReader<Clicked>,
     mut explanation: ResMut<Explanation>,
@@ -76,10 +76,9 @@ pub(super) fn answer(
     }
     if let Some(click) = clicks.read().filter(|click| click.button == MouseButton::Left).last() {
         *tour = Tour::default();
-        // The crown and the log cover most of a replica, so a click on them offers its actions.
-        let has_selected = click.thing.is_some() && click.thing == selected.thing();
-        let detail = pick_detail(&scene.0, &projection.ray(click.at))
-            .filter(|(detail, _)| !(has_selected && matches!(detail, Detail::Crown | Detail::Log)));
+        // A click on a replica or a wire offers its actions, whatever else is drawn there.
+        let has_actions = matches!(click.thing, Some(Thing::Replica(_) | Thing::Wire(_)));
+        let detail = pick_detail(&scene.0, &projection.ray(click.at)).filter(|_| !has_actions);
         *clicked = detail.map(|(detail, at)| {
             let caption = explain(detail, at);
             let secs = 1.5 * caption.reading_secs();
@@ -105,7 +104,10 @@ pub(super) fn hover(
         return;
     }
     *last = time.elapsed_secs_f64();
-    let detail = pick_detail(&scene.0, &projection.ray(at)).map(|(detail, _)| about_detail(detail));
+    let is_on_wire = matches!(hovered.0, Some(Thing::Wire(_)));
+    let detail = pick_detail(&scene.0, &projection.ray(at))
+        .filter(|_| !is_on_wire)
+        .map(|(detail, _)| about_detail(detail));
     // Keep showing a node's name and state while its icon is hovered.
     let thing =
         hovered.0.filter(|thing| detail.is_none() || matches!(thing, Thing::Node(_) | Thing::Slot(..)));

@@ -65,6 +65,12 @@ const PICTURES = {
     await visited.runTo(900);
     await visited.untilCaption(/moved on without/);
   },
+  'wires.webp': async (visited) => {
+    const racks = Array.from({ length: 12 }, (_, node) => `n${String(node + 1).padStart(2, '0')}`);
+    await visited.act({ partition: ['A', 'B', 'login', ...racks] });
+    await visited.runTo(840);
+    await visited.until('the sides', ({ captions }) => captions.labels.some((label) => label.startsWith('Minority')));
+  },
   'node.png': async (visited) => {
     await visited.act({ open_node: 9 });
     await visited.untilNote(/NVSwitches/);

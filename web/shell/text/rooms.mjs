@@ -64,6 +64,7 @@ export function forgetHeight(node) {
 function placeMenu(edges) {
   const menu = controls.querySelector('[data-menu]');
   if (!(menu instanceof HTMLElement)) return;
+  if (menu.dataset.subject) return placeBeside(menu, menu.dataset.subject.split(' ').map(Number));
   const button = [...controls.querySelectorAll('[data-opens]')].find((one) => one.getAttribute('data-opens') === menu.dataset.menu && !one.closest('[inert]'));
   if (!button) return;
   const [left, top, right, bottom] = edges(button);
@@ -71,4 +72,23 @@ function placeMenu(edges) {
   menu.dataset.above = String(isAbove);
   const lengths = { x: left, y: isAbove ? top - MENU_GAP : bottom + MENU_GAP, 'button-width': right - left };
   for (const [name, length] of Object.entries(lengths)) menu.style.setProperty(`--${name}`, `${length}px`);
+}
+
+/**
+ * A context menu opens beside its subject, or else below or above it. If the subject is too large for that, it opens at the pointer.
+ * @param {HTMLElement} menu
+ * @param {number[]} place The pointer's position, and the subject's left, top, right and bottom.
+ */
+function placeBeside(menu, [x, y, left, top, right, bottom]) {
+  const { offsetWidth: width, offsetHeight: height } = /** @type {HTMLElement} */ (menu.lastElementChild);
+  const [last, lowest] = [layout.offsetWidth - width - MENU_GAP, layout.offsetHeight - height - 2 * MENU_GAP];
+  const places = [
+    { fits: right + MENU_GAP <= last, x: right + MENU_GAP, y },
+    { fits: left - MENU_GAP >= width, x: left - MENU_GAP - width, y },
+    { fits: bottom + MENU_GAP <= lowest, x, y: bottom + MENU_GAP },
+    { fits: top - MENU_GAP >= height, x, y: top - MENU_GAP - height },
+  ];
+  const place = places.find(({ fits }) => fits) ?? { x, y };
+  menu.style.setProperty('--x', `${place.x}px`);
+  menu.style.setProperty('--y', `${place.y}px`);
 }

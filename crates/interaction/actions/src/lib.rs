@@ -33,5 +33,6 @@ pub mod testing;
 pub mod thing;
 pub mod timeline;
 pub mod twin;
+pub mod wires;
 pub mod words;
 pub mod your_job;

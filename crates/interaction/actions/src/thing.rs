@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_fabric::Part;
 use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
 
+use crate::wires::Wire;
+
 /// The GPUs that a node's face has room for.
 pub const SLOTS_PER_NODE: usize = 8;
 
@@ -34,6 +36,8 @@ pub enum Thing {
     Part(Part),
     /// A MIG instance, by its number among the GPUs that the scheduler sees on its node.
     Mig(NodeId, u8),
+    /// A wire of the management network.
+    Wire(Wire),
 }
 
 impl Thing {
@@ -71,3 +75,10 @@ impl Thing {
 pub const RACKS_IN_FIRST_ROW: usize = 8;
 /// In a data hall, this many racks form a group that the camera can zoom in on.
 pub const RACKS_PER_POD: usize = 64;
+pub const ROWS_PER_POD: usize = 4;
+
+/// The length of a data hall's rows. A single pod has rows of equal length, so that its last row isn't nearly empty.
+pub const fn racks_per_row(racks: usize) -> usize {
+    let longest = RACKS_PER_POD / ROWS_PER_POD;
+    if racks < RACKS_PER_POD { racks.div_ceil(racks.div_ceil(longest)) } else { longest }
+}

@@ -217,6 +217,7 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
         }
         Thing::Leaf(rack) => format!("Leaf switch in rack {}", rack_name(rack)),
         Thing::Spine(number) => format!("Spine switch {}", u32::from(number) + 1),
+        Thing::Wire(wire) => crate::wires::wire_name(world, wire),
         Thing::Signal => "Scheduler".to_owned(),
         Thing::Storage => "Storage".to_owned(),
         Thing::Accounting => "Accounting".to_owned(),
@@ -241,7 +242,7 @@ pub fn thing_id(world: &World, thing: Thing) -> Option<String> {
         Thing::Part(Part::NvSwitch(_, chip)) => format!("NVSwitch {chip}"),
         Thing::Part(Part::Leaf(leaf)) => leaf.to_string(),
         Thing::Part(Part::Spine(spine)) => spine.to_string(),
-        Thing::Signal | Thing::Storage | Thing::Accounting => return None,
+        Thing::Signal | Thing::Storage | Thing::Accounting | Thing::Wire(_) => return None,
     })
 }
 

@@ -79,16 +79,17 @@ pub static ROWS: [Row; 42] = [
 ];
 
 /// Help text for the camera's keyboard, pointer and touch controls. The scene handles this input itself.
-pub const CAMERA: [(&str, &str); 10] = [
+pub const CAMERA: [(&str, &str); 11] = [
     ("Y, Shift + Y", "Next or previous node"),
     ("Q, Shift + Q", "Next or previous part"),
+    ("; and :", "Next or previous wire"),
     ("Arrows", "Orbit"),
     ("+ and \u{2212}", "Zoom"),
     ("Drag", "Orbit; Shift + drag or right-drag to pan"),
     ("Shift + click", "Add to the selection"),
     ("Right-click, long press", "Open the actions menu"),
     ("Wheel, pinch", "Zoom (embedded: Ctrl + wheel)"),
-    ("Click", "Open a node, or select another object"),
+    ("Click", "Open a node, cut a wire, or select another object"),
     ("Double-click", "Zoom to an object"),
 ];
 

@@ -14,7 +14,8 @@ use super::nodes::Spelling;
 use super::{Camera, LAST_MOMENT};
 
 /// The keywords that are followed by a list, as in `partition:A.B.n7`.
-const LISTS: [&str; 8] = ["partition", "mute", "heal_side", "slot", "mig", "nvswitch", "nvlink", "nic"];
+const LISTS: [&str; 9] =
+    ["partition", "mute", "heal_side", "slot", "mig", "nvswitch", "nvlink", "nic", "link"];
 /// The maximum nesting depth of a command.
 const MOST_WORDS: usize = 4;
 

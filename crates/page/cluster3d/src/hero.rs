@@ -8,17 +8,18 @@ use bevy::prelude::*;
 use serde::Deserialize;
 use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::{Taps, Wire};
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Endpoint, World};
 
 use crate::camera::{FreeRect, Projection};
-use crate::layout::pick::{bounds_of, pick};
+use crate::layout::pick::{bounds_of, pick_at};
 use crate::palette::HostColors;
 use crate::scene_state::SceneState;
 
 /// The camera swings this many degrees to each side, once in this many seconds.
 const SWAY: (f32, f32) = (14.0, 40.0);
-/// How many seconds a killed node stays down. A replica waits until the election has played.
+/// How many seconds a killed node stays down. A replica or a wire waits until the election has played.
 const NODE_DOWN_SECS: f32 = 5.0;
 const REPLICA_DOWN_SECS: f32 = 11.0;
 /// A run starts over when it runs out of jobs, but stays on screen for at least the first of these times, in seconds. The second
@@ -86,6 +87,10 @@ impl Hero {
             let (thing, secs) = match action.command.switched_host() {
                 Some((Endpoint::Node(node), Phase::Begin)) => (Thing::Node(node), NODE_DOWN_SECS),
                 Some((Endpoint::Replica(id), Phase::Begin)) => (Thing::Replica(id), REPLICA_DOWN_SECS),
+                _ if action.command.cuts_network() => (
+                    Thing::Wire(Wire::Main(Taps::within(world, &action.command.silenced(world)))),
+                    REPLICA_DOWN_SECS,
+                ),
                 _ => continue,
             };
             run.repairs.push((thing, run.played_secs + secs));
@@ -134,10 +139,10 @@ pub fn within_margins(canvas: Vec2) -> FreeRect {
     FreeRect(Some(Rect::from_corners(Vec2::new(0.05, 0.08) * canvas, Vec2::new(0.95, 0.92) * canvas)))
 }
 
-/// The node or replica at a position as fractions of the canvas's width and height.
+/// The node, replica or wire at a position as fractions of the canvas's width and height.
 pub fn victim_at(scene: &SceneState, projection: &Projection, at: [f32; 2]) -> Option<Thing> {
-    match pick(scene, &projection.ray(Vec2::from(at) * projection.canvas))?.0 {
-        replica @ Thing::Replica(_) => Some(replica),
+    match pick_at(scene, projection, Vec2::from(at) * projection.canvas)? {
+        thing @ (Thing::Replica(_) | Thing::Wire(_)) => Some(thing),
         thing => thing.node().map(Thing::Node),
     }
 }

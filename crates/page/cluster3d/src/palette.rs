@@ -114,6 +114,12 @@ materials! {
     Selected: Flat, 0xFF_FFFF, 0x3D_8BFF;
     /// Lines on the floor.
     Track: Flat, 0x4D_5463, 0xA3_ACBC;
+    /// The wires of the management network. During a partition, those of a side with a majority are green.
+    Wire: Metal, 0x5A_6C8E, 0x7F_8DA8;
+    MajorityWire: Flat, GOOD.dark, 0x1E_9E66;
+    /// What is under the pointer.
+    Hovered: Flat, ACCENT.dark, 0xE0_A010;
+    Pulse: Flat, 0xD5_DEEE, 0x39_445A;
     Cable: Flat, 0x55_657F, 0x7C_889E;
     Traffic: Flat, 0x7D_BBFF, 0x3D_8BFF;
     Shadow: Flat, 0x01_0205, 0x1B_2540;

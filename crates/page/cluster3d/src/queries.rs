@@ -4,8 +4,8 @@ use switchyard_actions::quorum::electable;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::shows_gpus;
-use switchyard_model::{JobId, JobSpec};
-use switchyard_sim::{Agent, Op, RunningPart, World};
+use switchyard_model::JobId;
+use switchyard_sim::{Agent, RunningPart, World};
 
 /// The job that a thing is, or that runs on it.
 pub fn job_of(world: &World, thing: Thing) -> Option<JobId> {
@@ -33,14 +33,4 @@ pub fn part_on(gpus: bool, agent: &Agent, units: &[u32]) -> Option<RunningPart> 
 pub fn has_new_term(world: &World) -> bool {
     let mut cores = electable(world).into_iter().filter_map(|id| world.replicas().get(id.index())?.raft());
     cores.any(|core| core.log().term_at(core.log().last_index()) < Some(core.term()))
-}
-
-/// The jobs that the login host keeps trying to submit. A healthy cluster accepts one within milliseconds, so only those that have
-/// waited a second count.
-pub fn unaccepted(world: &World) -> impl Iterator<Item = &JobSpec> {
-    let submitted =
-        world.login().asked().filter_map(|op| if let Op::Submit(job) = op { Some(&**job) } else { None });
-    submitted.filter(|job| {
-        world.now().since(job.submit).as_secs_f64() >= 1.0 && world.cluster_state().job(job.id).is_none()
-    })
 }

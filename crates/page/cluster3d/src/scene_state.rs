@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::Network;
 use switchyard_controls::intent::Palette;
 use switchyard_model::{GpuFault, JobId, Names, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Endpoint, Stall};
@@ -54,6 +55,8 @@ pub struct SceneState {
     pub gpus_per_node: Option<u32>,
     /// Whether Kubernetes runs the cluster.
     pub is_kubernetes: bool,
+    /// Which hosts can talk to each other. It has no sides while an incident hides its faults.
+    pub network: Network,
     /// Racks whose leaf switch doesn't work.
     pub dead_leaves: Vec<RackId>,
     /// Power feeds in the order of their numbers, each with its racks.
@@ -67,8 +70,9 @@ pub struct SceneState {
     pub queue: Vec<Waiting>,
     /// The priorities that a script gives the jobs in `queue`.
     pub scores: Vec<(JobId, f64)>,
-    /// Jobs that the login host keeps trying to submit.
+    /// The first of the jobs that the login host keeps trying to submit, and the number of all of them.
     pub unsubmitted: Vec<Waiting>,
+    pub unsubmitted_count: usize,
     /// The reservation of the first job in the queue, if any.
     pub kept: Option<HeadReservation>,
     /// Total number of pending jobs, including those not in `queue`.
@@ -302,8 +306,6 @@ pub struct Replica {
     pub is_in_minority: bool,
     /// Whether it is in a group that a partition cut off.
     pub apart: bool,
-    /// The first replica of its group, since several can be cut off from each other.
-    pub side: Option<ReplicaId>,
 }
 
 /// A service, drawn next to the control plane and connected to it by a pipe.
@@ -456,6 +458,8 @@ pub struct Message {
 pub enum Animation {
     /// A message was lost at its `progress`.
     Lost(Message),
+    /// A sample of the messages that have arrived since the previous scene state.
+    Sent(Message),
     /// A job left the queue for these slots, given as node and slot index.
     Started {
         job: JobId,

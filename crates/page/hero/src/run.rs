@@ -36,13 +36,13 @@ impl Run {
         (self.speed, self.slow) = (pace::clamp(speed), None);
     }
 
-    /// Kills or restarts a node or a replica. An election that follows plays in slow motion.
+    /// Kills or repairs a node, a replica or a wire. An election that follows plays in slow motion.
     pub(crate) fn set_power(&mut self, thing: Thing, is_on: bool) {
         // A second click on the same node is refused, and a hero has nowhere to say so.
         for command in power(&self.world, thing, is_on).unwrap_or_default() {
             drop(self.world.apply(command));
         }
-        if matches!(thing, Thing::Replica(_)) && self.speed > 1.0 {
+        if matches!(thing, Thing::Replica(_) | Thing::Wire(_)) && self.speed > 1.0 {
             self.slow = SlowMotion::begin(&self.world);
         }
     }

@@ -18,5 +18,7 @@ pub(crate) fn menu_ui(ctx: &Context, view: &MenuView) {
         }));
     }
     let title = view.groups.first().map_or("Menu", |group| &group.title);
-    Menu::new(MenuId::Context, title).show_at(ctx, view.at.into(), &Intent::ShowMenu(None), items);
+    let subject =
+        view.subject.map(|corners| egui::Rect::from_points(&corners.map(|at| egui::pos2(at.x, at.y))));
+    Menu::new(MenuId::Context, title).show_at(ctx, view.at.into(), subject, &Intent::ShowMenu(None), items);
 }

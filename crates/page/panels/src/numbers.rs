@@ -22,15 +22,14 @@ pub(crate) fn figure(label: &str, value: &str, tone: Tone) -> Element {
 
 /// A metric with the other run's value and its `chart`. `other` names that run.
 pub(crate) fn metric(metric: &Metric, other: &str, chart: Element) -> Element {
-    let note = metric.note.as_ref().map(|note| format!("+{note}"));
+    let note = metric.note.as_ref();
     let split =
         metric.split.as_ref().map_or(String::new(), |[working, stuck]| format!(" ({working}, {stuck})"));
     let compared = metric.baseline.as_ref().map(|value| format!("{value} {other}"));
     let spoken = compared.as_ref().map_or(String::new(), |compared| format!(", or {compared}"));
-    let spoken_note = note.as_ref().map_or(String::new(), |note| format!(" ({note})"));
+    let spoken_note = note.map_or(String::new(), |note| format!(" ({note})"));
     let figure = figure(&metric.label, &metric.value, Tone::Plain);
     let figure = figure.with([unseen(format!("{spoken_note}{split}{spoken}"))]).set("title", &metric.about);
-    // While jobs aren't being accepted, the comparison would make an outage look like a shorter queue.
     let compared = match note {
         Some(note) => text("span.other-run.left-out", note),
         None => text("span.other-run", compared.unwrap_or_default()),

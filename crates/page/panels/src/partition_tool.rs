@@ -6,7 +6,7 @@ use egui::{Area, Context, CursorIcon, Id, Order, Painter, Pos2, Rect, Sense, Sha
 use switchyard_actions::mark::Mark;
 use switchyard_controls::intent::{CutDirection, Intent};
 use switchyard_sim::{Command, Endpoint};
-use switchyard_view::layout::stroke::{beyond, is_ring, parted};
+use switchyard_view::layout::stroke::{Targets, beyond, is_ring};
 
 use crate::html::{self, Region, Slot, group, text};
 use crate::icons::mark_icon;
@@ -24,8 +24,7 @@ pub struct PenView<'a> {
     pub direction: CutDirection,
     /// Whether the new partition takes the place of an existing one.
     pub replaces: bool,
-    /// All hosts and their screen positions.
-    pub hosts: &'a [(Endpoint, Pos2)],
+    pub targets: Targets,
     /// Names a group of hosts.
     pub name: &'a dyn Fn(&BTreeSet<Endpoint>) -> String,
 }
@@ -51,7 +50,7 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
             {
                 stroke.push(at);
             }
-            let side = parted(&points(&stroke), &hosts(view));
+            let side = view.targets.cut_by(&points(&stroke));
             if response.dragged() {
                 paint(ui.painter(), &stroke, view, &side, UiColors::of(ui));
             } else {
@@ -99,10 +98,6 @@ fn points(stroke: &[Pos2]) -> Vec<glam::Vec2> {
     stroke.iter().map(|at| glam::Vec2::new(at.x, at.y)).collect()
 }
 
-fn hosts(view: &PenView<'_>) -> Vec<(Endpoint, glam::Vec2)> {
-    view.hosts.iter().map(|(host, at)| (*host, glam::Vec2::new(at.x, at.y))).collect()
-}
-
 /// Paints the stroke, its extensions and a ring around each host that it isolates.
 fn paint(
     painter: &Painter,
@@ -123,8 +118,8 @@ fn paint(
         }
     }
     painter.add(Shape::line(stroke.to_vec(), Stroke::new(3.0, colors.bad)));
-    for (_, at) in view.hosts.iter().filter(|host| side.contains(&host.0)) {
-        painter.circle(*at, 5.0, colors.panel, Stroke::new(2.0, colors.bad));
+    for (_, at) in view.targets.hosts.iter().filter(|host| side.contains(&host.0)) {
+        painter.circle(Pos2::new(at.x, at.y), 5.0, colors.panel, Stroke::new(2.0, colors.bad));
     }
 }
 
@@ -132,7 +127,7 @@ fn paint(
 fn hint(ctx: &Context, view: &PenView<'_>, direction: CutDirection, side: Option<BTreeSet<Endpoint>>) {
     let sentence = match side {
         Some(side) if !side.is_empty() => words(&(view.name)(&side), direction),
-        _ => "Drag a line between hosts, or circle a group of them.".to_owned(),
+        _ => "Drag across a wire, draw a line through the cluster, or circle some hosts.".to_owned(),
     };
     let one_way = text("button", "One way")
         .sends(&Intent::TakePen(Some(other(view.direction))))

@@ -171,17 +171,17 @@ impl ChartsView {
             answer: format!(
                 "{} running, with {} pending.",
                 counted_are(now.running.into(), "job"),
-                grouped(now.pending.into())
+                grouped(now.queued().into())
             ),
             is_more_worse: None,
-            about: "Running and pending jobs, according to the committed log.",
-            now: format!("{} running, {} pending", grouped(now.running.into()), grouped(now.pending.into())),
+            about: "Running and pending jobs, according to the committed log. Jobs that can't be submitted count as pending.",
+            now: format!("{} running, {} pending", grouped(now.running.into()), grouped(now.queued().into())),
             unit: "",
             bottom: 0.0,
             top: None,
             curves: vec![
                 curve("running", Shows::Running, &|sample| sample.running.into()),
-                curve("pending", Shows::Pending, &|sample| sample.pending.into()),
+                curve("pending", Shows::Pending, &|sample| sample.queued().into()),
             ],
         };
         let wait = Chart {

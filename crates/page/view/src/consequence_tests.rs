@@ -128,10 +128,9 @@ fn a_reservation_on_eight_nodes_has_three_rows_and_keeps_the_job_in_the_gap() {
         gap.rows.iter().map(|row| (row.nodes, row.bar.as_ref().map(|bar| bar.kind))).collect()
     };
     let (on, off) = (gap(true), gap(false));
-    assert_eq!(rows(&on), [(6, Some(BarKind::Running)), (1, Some(BarKind::Backfilled)), (1, None)]);
-    assert_eq!(on.rows[1].spare.as_deref(), Some("1 h 29 min"));
-    assert_eq!(on.rows[1].bar.as_ref().unwrap().name, "Job 8");
-    assert_eq!((off.rows.len(), rows(&off)[1], &off.times), (2, (2, Some(BarKind::WouldFit)), &on.times));
+    insta::assert_snapshot!(off.description(), @"8 nodes: Jobs there may run for another 1 h 59 min. Job 7 starts there by 02:01. 16 idle GPUs on 2 nodes. Job 8 would fit: 8 GPUs for up to 30 min.");
+    insta::assert_snapshot!(on.description(), @"8 nodes: Jobs there may run for another 1 h 59 min. Job 7 starts there by 02:01. 8 idle GPUs on 1 node. Job 8 skipped ahead: 8 GPUs for up to 30 min.");
+    assert!((off.blocks[0].share - 30.0 / 119.0).abs() < 0.005);
 }
 
 #[test]
@@ -145,5 +144,5 @@ fn a_job_that_skips_the_queue_beside_the_reservation_gets_a_row_of_its_own() {
     }
     insta::assert_snapshot!(caption(&world, None).text(), @"Job 3 skipped ahead to use idle GPUs. That won't delay job 2's reservation.");
     let strip = BackfillGap::of(&world, &Gap::of(&world, world.began()).unwrap(), &|_| 0).unwrap();
-    assert_eq!((strip.rows.len(), strip.reserved_rows), (2, 1));
+    assert!(strip.blocks[0].share > 1.0 && strip.blocks[0].texts[0].ends_with("where job 2 won't run"));
 }

@@ -1,19 +1,24 @@
 //! The context menu, which lists only the actions currently available for an object.
 
+use glam::Vec2;
 use switchyard_actions::fault_display;
 use switchyard_actions::resolve::{Action, IntentContext, has_power, side_of};
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::{Tap, Wire, racks_per_tap};
 use switchyard_actions::words::{node_name, thing_name};
 use switchyard_controls::intent::{CutDirection, Intent, MenuPlace, Tab};
 use switchyard_controls::resolve::resolve;
 use switchyard_controls::switch::SwitchView;
 use switchyard_fabric::Part;
-use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId, SimDuration};
+use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration};
 use switchyard_sim::faults::{Fault, Phase, Target};
 use switchyard_sim::{Command, DiskFault, Order, World};
 
-use crate::inspector::{Act, act, command_act, job_of, part};
+use crate::inspector::{Act, act, command_act, job_of, part, wire};
+use crate::layout::pick::bounds_of;
+use crate::layout::projection::Projection;
+use crate::scene_state::SceneState;
 
 /// How much longer a slow disk takes for a write.
 const SLOW: SimDuration = SimDuration::from_millis(100);
@@ -23,6 +28,8 @@ const SLOW: SimDuration = SimDuration::from_millis(100);
 pub struct MenuView {
     /// Where the menu opens, in logical pixels.
     pub at: (f32, f32),
+    /// The corners of what it is about, which it must not cover. The page fills them in.
+    pub subject: Option<[Vec2; 2]>,
     /// Actions grouped by target. No group is empty.
     pub groups: Vec<MenuGroup>,
 }
@@ -66,6 +73,9 @@ impl MenuView {
             Some(Thing::Job(job)) => vec![of_job(world, job)],
             Some(Thing::Rack(rack) | Thing::Leaf(rack)) => vec![of_hosts(world, Thing::Rack(rack), [])],
             Some(Thing::Replica(id)) => vec![of_replica(world, id), disk(world, id)],
+            Some(thing @ Thing::Wire(wire)) => {
+                vec![MenuGroup { title: thing_name(world, thing), acts: wire::acts(world, wire) }]
+            }
             Some(Thing::Signal) => vec![signal(world)],
             Some(thing @ (Thing::Storage | Thing::Accounting)) => vec![service(world, thing)],
         };
@@ -77,8 +87,22 @@ impl MenuView {
             group.acts.retain(|act| works(world, &act.intent));
         }
         groups.retain(|group| !group.acts.is_empty());
-        MenuView { at: place.at, groups }
+        MenuView { at: place.at, subject: None, groups }
     }
+}
+
+/// The corners of the rectangle on the screen around the subject of a menu. A drop's subject includes its replica or its rack.
+pub fn subject_of(scene: &SceneState, projection: &Projection, thing: Thing) -> Option<[Vec2; 2]> {
+    let with = match thing {
+        Thing::Wire(Wire::Drop(Tap::Replica(id))) => Some(Thing::Replica(id)),
+        Thing::Wire(Wire::Drop(Tap::Racks(rack))) if racks_per_tap(scene.racks.len()) == 1 => {
+            Some(Thing::Rack(RackId(rack.into())))
+        }
+        _ => thing.node().filter(|_| scene.hardware.open.is_none()).map(Thing::Node),
+    };
+    let boxes = [thing].into_iter().chain(with).filter_map(|thing| bounds_of(scene, thing));
+    let points = boxes.flat_map(|bounds| bounds.corners()).filter_map(|corner| projection.point(corner));
+    points.map(|at| [at, at]).reduce(|[low, high], [at, _]| [low.min(at), high.max(at)])
 }
 
 /// Whether an intent would succeed, tested on a copy of the world.

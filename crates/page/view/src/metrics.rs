@@ -58,7 +58,7 @@ impl Sparkline {
 pub struct Metric {
     pub label: String,
     pub value: String,
-    /// What the value leaves out, such as `5 not accepted`.
+    /// A part of the value that needs attention, such as `5 not accepted`.
     pub note: Option<String>,
     /// The value in the other run, if that differs.
     pub baseline: Option<String>,
@@ -156,7 +156,7 @@ impl MetricsView {
             pending: metric(
                 Quantity::Pending,
                 "Pending jobs".to_owned(),
-                "Jobs that are waiting to start. A new job counts once the control plane has accepted it."
+                "Jobs that are waiting to start. This includes those that the control plane hasn't accepted yet."
                     .to_owned(),
             ),
             utilization: metric(

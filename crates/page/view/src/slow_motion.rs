@@ -47,7 +47,10 @@ impl SlowMotion {
     /// Begins now, if a leader is about to be elected or a stranded entry to be replaced.
     pub fn begin(world: &World) -> Option<Self> {
         let mut ahead = world.clone();
-        let is_healed = world.interventions().last().is_some_and(|last| last.command == Command::Heal);
+        let is_healed = world
+            .interventions()
+            .last()
+            .is_some_and(|last| matches!(last.command, Command::Heal | Command::HealSide(_)));
         let mut slow = match Quorum::of(world) {
             Quorum::Led(_) if is_healed => {
                 Self::until(&mut ahead, false, |world| LogConflict::stranded(world).is_none())?
@@ -137,8 +140,10 @@ pub fn next_fault(time: &Timeline) -> Option<SimTime> {
     let mut coming = time.history().world().interventions().iter().skip(time.world().interventions().len());
     coming
         .find(|act| {
-            matches!(act.command, Command::CrashReplica(_) | Command::Partition(_) | Command::Heal)
-                && act.at > time.world().now()
+            matches!(
+                act.command,
+                Command::CrashReplica(_) | Command::Partition(_) | Command::Heal | Command::HealSide(_)
+            ) && act.at > time.world().now()
         })
         .map(|act| act.at)
 }

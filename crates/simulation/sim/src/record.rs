@@ -38,10 +38,19 @@ pub struct Sample {
     pub running: u32,
     /// The number of pending jobs.
     pub pending: u32,
+    /// The number of jobs that the login host keeps trying to submit.
+    pub unaccepted: u32,
     /// The number of free GPUs (or CPUs) on partly allocated nodes, which only smaller jobs can use.
     pub carved: u32,
     /// Mean time from submission to start, over all starts so far.
     pub mean_wait: SimDuration,
+}
+
+impl Sample {
+    /// The jobs that users are waiting for, whether or not the control plane has accepted them.
+    pub const fn queued(&self) -> u32 {
+        self.pending + self.unaccepted
+    }
 }
 
 /// The cluster's current allocation.
@@ -342,14 +351,19 @@ impl Recorder {
         self.next_sample < now
     }
 
+    pub(crate) const fn next_sample(&self) -> SimTime {
+        self.next_sample
+    }
+
     /// The metrics as they stand.
-    pub(crate) fn figures(&self, at: SimTime, usage: Usage) -> Sample {
+    pub(crate) fn figures(&self, at: SimTime, usage: Usage, unaccepted: u32) -> Sample {
         let (Counts { running, pending, .. }, Usage { busy, carved }) = (self.counts, usage);
         Sample {
             at,
             busy,
             running,
             pending,
+            unaccepted,
             carved,
             mean_wait: self.mean_wait_per_start().unwrap_or_default(),
         }
@@ -367,7 +381,7 @@ impl Recorder {
     }
 
     /// Takes the samples that are due before `now`, with the metrics as they stand.
-    pub(crate) fn sample(&mut self, now: SimTime, usage: Usage) {
+    pub(crate) fn sample(&mut self, now: SimTime, usage: Usage, unaccepted: u32) {
         self.sampled_usage = Some(usage);
         while self.next_sample < now {
             if self.samples.len() == SAMPLES_KEPT {
@@ -378,7 +392,7 @@ impl Recorder {
                 });
                 self.step = self.step + self.step;
             }
-            self.samples.push_back(self.figures(self.next_sample, usage));
+            self.samples.push_back(self.figures(self.next_sample, usage, unaccepted));
             self.next_sample += self.step;
         }
     }
@@ -412,7 +426,7 @@ mod tests {
         let fleet = FleetSpec::yard().build().unwrap();
         let setting = Setting { policy: "fcfs".into(), backfill: false };
         let mut recorder = Recorder::new(ClusterState::new(&fleet, setting, Roster::new(3, 0)));
-        recorder.sample(SimTime::from_secs(10 * 10_000), Usage::default());
+        recorder.sample(SimTime::from_secs(10 * 10_000), Usage::default(), 0);
         let samples = &recorder.samples;
         assert!(samples.len() <= SAMPLES_KEPT);
         assert_eq!(samples.front().unwrap().at, SimTime::ZERO);

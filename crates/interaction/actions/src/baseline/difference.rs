@@ -92,7 +92,6 @@ pub struct Course {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Point {
     pub at: SimTime,
-    /// Unlike [`Course::waiting`], this leaves out jobs that the control plane hasn't accepted.
     pub pending: u32,
     pub running: u32,
     pub busy: u32,
@@ -172,10 +171,17 @@ impl<'a> Side<'a> {
         }
     }
 
-    fn point(&self, &Sample { at, pending, running, busy, .. }: &Sample) -> Point {
+    fn point(&self, sample @ &Sample { at, running, busy, .. }: &Sample) -> Point {
         let waited =
             self.shared.iter().fold(SimDuration::ZERO, |sum, wait| sum + wait.between(self.since, at));
-        Point { at, pending, running, busy, waited, worked_secs: self.worked.get(&at).copied().unwrap_or(0) }
+        Point {
+            at,
+            pending: sample.queued(),
+            running,
+            busy,
+            waited,
+            worked_secs: self.worked.get(&at).copied().unwrap_or(0),
+        }
     }
 
     fn course(&self, other: &Side<'_>, jobs: u32) -> Course {

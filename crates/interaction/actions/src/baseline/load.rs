@@ -8,6 +8,7 @@ use switchyard_sim::World;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Load {
     pub at: SimTime,
+    /// This includes jobs that can't be submitted, so that a partition never looks like a shorter queue.
     pub pending: u32,
     /// The GPUs that do useful work, and those that stalled jobs hold.
     pub working: u32,
@@ -29,7 +30,7 @@ impl Load {
         let loads = samples.filter(|sample| sample.at >= begin).chain([world.figures()]).map(|sample| {
             let stuck = world.stuck_at(sample.at);
             let working = sample.busy.saturating_sub(stuck.busy);
-            Load { at: sample.at, pending: sample.pending, working, stuck: stuck.all }
+            Load { at: sample.at, pending: sample.queued(), working, stuck: stuck.all }
         });
         loads.collect()
     }

@@ -151,14 +151,7 @@ impl BaselineView {
 
     /// The table with the page's labels.
     pub fn page_rows(&self) -> Vec<Row> {
-        let is_accepted =
-            |course: &Course| course.curve.last().is_none_or(|now| now.pending >= course.waiting);
-        let waiting = if self.courses().into_iter().all(is_accepted) {
-            "Pending jobs"
-        } else {
-            "Pending or not accepted"
-        };
-        let labels = [Some(waiting), Some("Running jobs"), None, Some("Mean wait since the change")];
+        let labels = [Some("Pending jobs"), Some("Running jobs"), None, Some("Mean wait since the change")];
         let rows = self.rows.iter().zip(labels.into_iter().chain(std::iter::repeat(None)));
         rows.map(|(row, label)| Row { name: capitalised(label.unwrap_or(&row.name)), ..row.clone() })
             .collect()

@@ -9,6 +9,7 @@ use switchyard_sim::{Command, Endpoint, JobState, World};
 use super::{known, nodes_of};
 use crate::intent_error::IntentError;
 use crate::thing::Thing;
+use crate::wires::Network;
 use crate::words::thing_name;
 
 pub(super) fn partition(world: &World, side: BTreeSet<Endpoint>) -> Result<Command, IntentError> {
@@ -34,6 +35,7 @@ pub fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>, Intent
             let nodes = record.into_iter().flat_map(|record| record.placement.nodes());
             nodes.map(Endpoint::Node).collect_tree()
         }
+        Thing::Wire(wire) => Network::of(world).cut_off_by(wire).hosts(world),
         Thing::Part(_) | Thing::Spine(_) | Thing::Signal | Thing::Storage | Thing::Accounting => {
             BTreeSet::new()
         }

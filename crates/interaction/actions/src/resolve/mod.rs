@@ -103,7 +103,9 @@ impl Act {
         now.selection.iter().any(|thing| match self {
             Act::KillOrRestartSelected | Act::CutSelected => true,
             Act::Inject { .. } => thing.node().is_some(),
-            Act::PartitionNetwork { .. } => side_of(now.world, *thing).is_ok(),
+            Act::PartitionNetwork { .. } => {
+                matches!(thing, Thing::Wire(_)) || side_of(now.world, *thing).is_ok()
+            }
             Act::Partition(side) => side_of(now.world, *thing).is_ok_and(|own| own.iter().eq(side)),
             _ => target == Some(*thing),
         })
@@ -142,6 +144,9 @@ fn action_of(act: &Act, now: &IntentContext<'_>) -> Result<Action, IntentError> 
         }
         Act::Partition(side) => {
             Action::Apply(vec![partition(now.world, side.iter().copied().collect_tree())?])
+        }
+        Act::CutSelected if let [wire @ Thing::Wire(_)] = *now.selection => {
+            return action_of(&Act::Kill(wire), now);
         }
         Act::CutSelected => {
             let sides: Result<Vec<_>, _> =
@@ -182,6 +187,7 @@ pub fn known(world: &World, thing: Thing) -> Result<Thing, IntentError> {
         Thing::Job(id) => (world.cluster_state().job(id).is_some() || world.job(id).is_some(), "job"),
         Thing::Rack(id) | Thing::Leaf(id) => ((id.0 as usize) < fleet.racks().len(), "rack"),
         Thing::Spine(_) | Thing::Signal => (true, "switch"),
+        Thing::Wire(wire) => (wire.exists(world), "wire"),
         Thing::Storage | Thing::Accounting => (true, "service"),
         Thing::Mig(node, unit) => (Slots::of(world, node).is_instance(unit.into()), "MIG instance"),
         // All nodes of an NVL72 share its NVSwitches, which have one name each.

@@ -25,10 +25,12 @@ impl Act {
     pub const fn pacing(&self) -> Pacing {
         match self {
             Act::Inject { .. } => Pacing::Lease,
-            Act::PartitionNetwork { .. } | Act::CutOff { .. } => Pacing::ElectionOrLease,
+            Act::PartitionNetwork { .. } | Act::CutOff { .. } | Act::Kill(Thing::Wire(_)) => {
+                Pacing::ElectionOrLease
+            }
             Act::KillLeader
             | Act::Kill(_)
-            | Act::Restart(Thing::Replica(_))
+            | Act::Restart(Thing::Replica(_) | Thing::Wire(_))
             | Act::KillOrRestartSelected
             | Act::Partition(_)
             | Act::CutSelected

@@ -8,6 +8,7 @@ use super::{known, nodes_of};
 use crate::intent_error::IntentError;
 use crate::quorum::Quorum;
 use crate::thing::Thing;
+use crate::wires::Network;
 use crate::words::{rack_name, thing_name};
 
 pub(super) fn leader(world: &World) -> Result<ReplicaId, IntentError> {
@@ -17,7 +18,7 @@ pub(super) fn leader(world: &World) -> Result<ReplicaId, IntentError> {
     Err(Quorum::of(world).obstacle().map_or(IntentError::NoLeader, IntentError::NoQuorum))
 }
 
-/// Whether an object is up. A rack is up if any of its nodes is.
+/// Whether an object is up. A rack is up if any of its nodes is, and a wire unless it is cut.
 pub fn has_power(world: &World, thing: Thing) -> bool {
     match thing {
         Thing::Replica(id) => world.replicas().get(id.index()).is_some_and(switchyard_sim::Replica::is_up),
@@ -26,6 +27,7 @@ pub fn has_power(world: &World, thing: Thing) -> bool {
         Thing::Rack(rack) => nodes_of(world, rack).iter().any(|node| node_is_up(world, *node)),
         Thing::Accounting => !world.accounting().is_down(),
         Thing::Leaf(rack) => !world.network().dead_leaves().contains(&rack),
+        Thing::Wire(wire) => !Network::of(world).is_cut(wire),
         Thing::Job(_) | Thing::Spine(_) | Thing::Signal | Thing::Storage => true,
     }
 }
@@ -40,6 +42,11 @@ pub fn power(world: &World, thing: Thing, on: bool) -> Result<Vec<Command>, Inte
         Thing::Accounting if on => Ok(vec![Command::RestartAccounting]),
         Thing::Accounting => Ok(vec![Command::CrashAccounting]),
         Thing::Node(id) | Thing::Slot(id, _) | Thing::Mig(id, _) => Ok(vec![node(id)]),
+        thing @ Thing::Wire(_) if has_power(world, thing) == on => {
+            Err(if on { IntentError::NothingToRepair } else { IntentError::CutStands })
+        }
+        Thing::Wire(wire) if on => Ok(wire.repairs(world)),
+        Thing::Wire(wire) => Ok(vec![wire.cut(world)]),
         Thing::Part(part) if on => Ok(world
             .visible_faults()
             .of_part(part)

@@ -129,6 +129,8 @@ pub fn of_thing(world: &World, thing: Thing) -> Vec<Tool> {
         Thing::Accounting => filled(&[&[RECENT_JOBS], DATABASE].concat(), ""),
         Thing::Storage => filled(&[STATE_DIRECTORY, DATABASE_DISKS], ""),
         Thing::Signal => filled(&[PENDING_JOBS, LIMITS], ""),
-        Thing::Rack(_) | Thing::Leaf(_) | Thing::Spine(_) | Thing::Part(_) => filled(ALL_NODES, ""),
+        Thing::Rack(_) | Thing::Leaf(_) | Thing::Spine(_) | Thing::Part(_) | Thing::Wire(_) => {
+            filled(ALL_NODES, "")
+        }
     }
 }

@@ -1,12 +1,14 @@
 //! Where the replicas stand, and where the timer and the log cells are on each one's front.
 
 use glam::{Vec2, Vec3, vec2, vec3};
+use switchyard_actions::wires::{Tap, Wire};
 
 use super::dimensions::{CROWN, REPLICA};
 use super::hall::Hall;
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::FloorPlan;
+use super::wires::Strand;
 use crate::scene_state::{Replica, Role, SceneState};
 use crate::staging::Formation;
 
@@ -15,12 +17,9 @@ const ROW_PITCH: f32 = 1.23;
 /// A row with more replicas than this is scaled down.
 const LONGEST_ROW: f32 = 6.0;
 const LONGEST_TIERED_ROW: f32 = 3.8;
-const ROW: Vec3 = vec3(0.0, 0.0, 1.215);
+const ROW: Vec3 = vec3(0.0, 0.0, 1.7);
 /// In front of a hall, the replicas and the queue are side by side.
-const ROW_IN_HALL: Vec3 = vec3(-5.2, 0.0, -1.2);
-
-/// How much farther forward a line runs to get around a partition's wall.
-const DETOUR: f32 = 0.4;
+const ROW_IN_HALL: Vec3 = vec3(-5.2, 0.0, -0.2);
 
 const COLUMN_SCALE: f32 = 1.3;
 const COLUMN_PITCH: f32 = 0.6;
@@ -60,7 +59,7 @@ pub fn row_pose(scene: &SceneState, position: f32) -> Pose {
     let middle = match Hall::in_scene(scene) {
         Some(hall) if hall.is_stacked => ROW_IN_HALL.with_x(hall.floor().pose.at.x),
         Some(_) => ROW_IN_HALL,
-        None if is_tiered => ROW.with_z(0.6),
+        None if is_tiered => ROW.with_z(2.1),
         None => ROW,
     };
     Pose {
@@ -137,7 +136,7 @@ pub fn glide(scene: &mut SceneState, before: &SceneState, share: f32) -> bool {
     is_moving
 }
 
-/// Both ends of the wire from a replica to the line that connects it with its neighbors.
+/// In a close-up, both ends of the wire from a replica to the line that connects it with its neighbors.
 pub fn wire(scene: &SceneState, replica: &Replica) -> [Vec3; 2] {
     let side = if replica.is_in_minority { 1.0 } else { -1.0 };
     let ends = match scene.staging.formation {
@@ -147,8 +146,7 @@ pub fn wire(scene: &SceneState, replica: &Replica) -> [Vec3; 2] {
         }
         Formation::Ring if replica.pose.at.x.abs() < 0.1 => [vec3(0.0, 0.0, TIMER.z); 2],
         Formation::Ring => [TIMER.with_x(-replica.pose.at.x.signum() * REPLICA.x / 2.0); 2],
-        Formation::Row => [0.0, 0.27].map(|z| vec3(0.0, 0.01, REPLICA.z / 2.0 + z)),
-        Formation::Columns => [0.0, if scene.staging.is_narrow { 0.06 } else { 0.15 }]
+        Formation::Row | Formation::Columns => [0.0, if scene.staging.is_narrow { 0.06 } else { 0.15 }]
             .map(|x| TIMER.with_x(side * (REPLICA.x / 2.0 + x))),
     };
     ends.map(|end| replica.pose.world(end))
@@ -159,45 +157,42 @@ pub fn inner_edge(replica: &Replica) -> Vec3 {
     replica.pose.world(TIMER.with_x(REPLICA.x * if replica.is_in_minority { -0.5 } else { 0.5 }))
 }
 
-/// The lines between the replicas. None crosses a partition.
-pub fn links(scene: &SceneState) -> Vec<[Vec3; 2]> {
-    if scene.staging.formation == Formation::Ring {
-        let Some(leader) = scene.replicas.iter().find(|replica| replica.role == Role::Leader) else {
-            return Vec::new();
-        };
-        let followers =
-            scene.replicas.iter().filter(|other| matches!(other.role, Role::Follower | Role::Learner));
-        return followers.map(|follower| [leader, follower].map(|end| wire(scene, end)[1])).collect();
-    }
-
-    let mut lines: Vec<[Vec3; 2]> = scene.replicas.iter().map(|replica| wire(scene, replica)).collect();
-    let has_columns = scene.staging.formation == Formation::Columns;
+/// The wires between the replicas in a close-up. The ring has one for each pair, and a column has one from each replica to the next.
+pub(super) fn links(scene: &SceneState) -> Vec<Strand> {
+    let (network, mut strands) = (&scene.network, Vec::new());
+    let side = |replica: &Replica| network.side_of(Tap::Replica(replica.id));
     for (index, replica) in scene.replicas.iter().enumerate() {
-        let mut later = scene.replicas[index + 1..].iter().enumerate();
-        let Some((skipped, next)) = later.find(|(_, other)| {
-            (other.apart, other.side) == (replica.apart, replica.side)
-                && (!has_columns || other.is_in_minority == replica.is_in_minority)
-        }) else {
-            continue;
+        let mut later = scene.replicas[index + 1..].iter();
+        let mut add = |wire: Wire, points: Vec<Vec3>| {
+            // The middle of the ring is where most links cross.
+            let gap = (matches!(wire, Wire::Link(..)) && network.is_cut(wire))
+                .then(|| points[0].lerp(points[1], 0.45));
+            strands.push(Strand { wire, points, side: side(replica), gap });
         };
-        let [from, to] = [replica, next].map(|end| wire(scene, end)[1]);
-        if has_columns || skipped == 0 {
-            lines.push([from, to]);
-        } else if !replica.apart {
-            // The line passes in front of the wall around the replicas that are cut off.
-            let ahead = Vec3::Z * DETOUR * replica.pose.scale;
-            lines.extend([[from, from + ahead], [from + ahead, to + ahead], [to + ahead, to]]);
+        if scene.staging.formation == Formation::Ring {
+            for other in later.filter(|other| other.role != Role::Spare && replica.role != Role::Spare) {
+                add(Wire::Link(replica.id, other.id), [replica, other].map(|end| wire(scene, end)[1]).into());
+            }
+        } else {
+            let next = later
+                .find(|other| (side(other), other.is_in_minority) == (side(replica), replica.is_in_minority));
+            let points = wire(scene, replica).into_iter().chain(next.map(|next| wire(scene, next)[1]));
+            add(Wire::Drop(Tap::Replica(replica.id)), points.collect());
         }
     }
-    // After a partition has healed, the two columns are joined again.
-    let top = |is_in_minority| {
-        scene
-            .replicas
-            .iter()
-            .filter(|replica| replica.is_in_minority == is_in_minority)
-            .max_by(|a, b| a.pose.at.y.total_cmp(&b.pose.at.y))
+    // After a partition has been repaired, the two columns are joined again.
+    let column = |is_in_minority| {
+        scene.replicas.iter().filter(move |replica| replica.is_in_minority == is_in_minority)
     };
-    let bridge = top(false).zip(top(true)).filter(|(_, right)| has_columns && !right.apart);
-    lines.extend(bridge.map(|(left, right)| [left, right].map(inner_edge)));
-    lines
+    let top = |is_in_minority| column(is_in_minority).max_by(|a, b| a.pose.at.y.total_cmp(&b.pose.at.y));
+    let ends = top(false)
+        .zip(top(true))
+        .filter(|(_, right)| scene.staging.formation == Formation::Columns && !right.apart);
+    strands.extend(ends.map(|(left, right)| Strand {
+        wire: Wire::Main(column(true).map(|replica| Tap::Replica(replica.id)).collect()),
+        points: [left, right].map(inner_edge).into(),
+        side: 0,
+        gap: None,
+    }));
+    strands
 }

@@ -2,12 +2,15 @@
 
 use glam::{Vec3, vec3};
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::{Side, Tap};
 
 use super::control::TIMER;
 use super::dimensions::{CROWN, REPLICA};
+use super::hall::Hall;
 use super::hardware_labels::Callout;
 use super::labels::{Label, LabelKind};
-use super::racks::placed_racks;
+use super::racks::{FloorPlan, placed_racks};
+use super::wires::{is_on_floor, tap_of_rack};
 use crate::scene_state::{Health, Replica, Role, SceneState};
 use crate::staging::Formation;
 
@@ -73,6 +76,58 @@ pub(super) fn sides(scene: &SceneState) -> Vec<Label> {
         )
     };
     [false, true].into_iter().filter_map(label).collect()
+}
+
+/// Says of each side of a partition whether it has a majority, in front of its replicas or else above its racks.
+pub(super) fn sides_on_floor(scene: &SceneState) -> Vec<Label> {
+    if !scene.network.is_split() || !is_on_floor(scene) {
+        return Vec::new();
+    }
+    let is_voter = |replica: &&Replica| !matches!(replica.role, Role::Spare | Role::Learner);
+    let all = scene.replicas.iter().filter(is_voter).count();
+    let is_small =
+        scene.staging.is_narrow || Hall::in_scene(scene).is_some() || scene.network.sides.len() > 2;
+    let label = |side: &Side| {
+        let is_own = |replica: &Replica| side.taps.contains(Tap::Replica(replica.id));
+        let runs = scene.replicas.chunk_by(|a, b| is_own(a) == is_own(b)).filter(|run| is_own(&run[0]));
+        let Some(run) = runs.max_by_key(|run| run.len()) else { return without_replicas(scene, side) };
+        let up = scene
+            .replicas
+            .iter()
+            .filter(is_voter)
+            .filter(|replica| is_own(replica) && replica.role != Role::Down)
+            .count();
+        let (name, state, kind) = match side.has_majority {
+            true if side.taps.has_racks() => ("Majority", "can start jobs", LabelKind::Majority),
+            true => ("Majority", "reaches no nodes", LabelKind::Majority),
+            false if 2 * up < all => ("Minority", "can't start jobs", LabelKind::Minority),
+            false => ("No quorum", "can't start jobs", LabelKind::Minority),
+        };
+        let middle = run[0].pose.at.midpoint(run[run.len() - 1].pose.at);
+        let (space, offset) =
+            if is_small { ('\n', vec3(0.0, -0.17, 0.7)) } else { (' ', vec3(0.0, -0.1, 0.5)) };
+        Some(Label::new(middle + offset, format!("{name} ({up} of {all}):{space}{state}"), kind))
+    };
+    scene.network.sides.iter().filter_map(label).collect()
+}
+
+fn without_replicas(scene: &SceneState, side: &Side) -> Option<Label> {
+    let racks = placed_racks(scene);
+    let own = racks.iter().enumerate().filter(|(index, _)| side.taps.contains(tap_of_rack(scene, *index)));
+    let own: Vec<_> = own.map(|(_, placed)| placed).collect();
+    let (middle, first_row) = (own.get(own.len() / 2)?, own.first()?.place.row);
+    let end_of_row = own.iter().rfind(|placed| placed.place.row == first_row)?.place.pose;
+    let (pose, size) = (middle.place.pose, middle.shape.size);
+    let (at, space) = match FloorPlan::of(scene) {
+        FloorPlan::Hall(hall) if hall.pod_count() > 1 => {
+            (own[0].place.pose.at.midpoint(end_of_row.at) + Vec3::Z * 2.6 * hall.scale, ' ')
+        }
+        FloorPlan::Hall(_) => (end_of_row.world(Vec3::X * size.x) + Vec3::X * 1.3, '\n'),
+        FloorPlan::Tiers(_) if pose.at.y <= 0.0 => (pose.world(Vec3::Z * 1.2), ' '),
+        _ => (pose.world(size * vec3(0.0, 1.0, -0.5) + Vec3::Y * 0.04), ' '),
+    };
+    let cause = if side.can_receive { "Can't send" } else { "No replicas" };
+    Some(Label::new(at, format!("{cause}:{space}gets no new jobs"), LabelKind::Blocked))
 }
 
 /// The first lease to run out. Dead nodes show their own, on their faces or on the pins of a hall.

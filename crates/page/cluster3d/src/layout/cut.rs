@@ -1,12 +1,14 @@
 //! Where the walls of a partition stand: around each run of racks or replicas that is cut off, or between two columns of replicas.
 
 use glam::{Vec3, vec3};
+use switchyard_actions::wires::{Tap, Wire};
 
 use super::control::formation;
 use super::dimensions::{RACK, REPLICA};
 use super::pose::Pose;
 use super::racks::rack_places;
-use crate::scene_state::{Passes, Rack, SceneState};
+use super::wires::tap_of_rack;
+use crate::scene_state::{Passes, Replica, SceneState};
 use crate::staging::Formation;
 
 /// The shortest stretch of wall that gets an arrow.
@@ -30,27 +32,52 @@ impl Wall {
     }
 }
 
-pub fn walls(scene: &SceneState) -> Vec<Wall> {
-    let mut walls = Vec::new();
-    if !scene.is_cut() {
-        return walls;
-    }
-    let racks: Vec<_> = rack_places(scene).into_iter().zip(scene.racks.iter().map(Rack::is_apart)).collect();
-    let runs = racks.chunk_by(|(a, is_apart), (b, next)| {
-        (a.pod, a.row, a.pose.at.y, is_apart) == (b.pod, b.row, b.pose.at.y, next)
+/// A wall around each run of neighbors on the same side. Those without a side get none.
+fn around_runs(
+    scene: &SceneState,
+    rack_height: f32,
+    of_rack: &dyn Fn(usize) -> Option<usize>,
+    of_replica: &dyn Fn(&Replica) -> Option<usize>,
+) -> Vec<Wall> {
+    let racks: Vec<_> = rack_places(scene).into_iter().zip((0..).map(of_rack)).collect();
+    let runs = racks.chunk_by(|(a, side), (b, next)| {
+        (a.pod, a.row, a.pose.at.y, side) == (b.pod, b.row, b.pose.at.y, next)
     });
-    for run in runs.filter(|run| run[0].1) {
+    let mut walls = Vec::new();
+    for run in runs.filter(|run| run[0].1.is_some()) {
         let poses: Vec<Pose> = run.iter().map(|(place, _)| place.pose).collect();
-        walls.push(Wall::around(&poses, vec3(RACK.x + 0.02, 1.5, RACK.z + 0.9)));
+        walls.push(Wall::around(&poses, vec3(RACK.x + 0.02, rack_height, RACK.z + 0.3)));
     }
-    let mut runs =
-        scene.replicas.chunk_by(|a, b| (a.apart, a.side) == (b.apart, b.side)).filter(|run| run[0].apart);
+    let runs = scene.replicas.chunk_by(|a, b| of_replica(a) == of_replica(b));
+    for run in runs.filter(|run| scene.staging.formation == Formation::Row && of_replica(&run[0]).is_some()) {
+        let poses: Vec<Pose> = run.iter().map(|replica| replica.pose.with_y(0.0)).collect();
+        walls.push(Wall::around(&poses, REPLICA + vec3(0.14, 0.1, 0.4)));
+    }
+    walls
+}
+
+/// The walls that cutting a wire would raise.
+pub fn walls_after(scene: &SceneState, wire: Wire) -> Vec<Wall> {
+    let apart = scene.network.cut_off_by(wire);
+    let side = |tap| apart.contains(tap).then_some(0);
+    around_runs(scene, RACK.y, &|rack| side(tap_of_rack(scene, rack)), &|replica| {
+        side(Tap::Replica(replica.id))
+    })
+}
+
+pub fn walls(scene: &SceneState) -> Vec<Wall> {
+    if !scene.is_cut() {
+        return Vec::new();
+    }
+    let side = |tap, is_apart: bool| is_apart.then(|| scene.network.side_of(tap));
+    let mut walls = around_runs(
+        scene,
+        1.5,
+        &|rack| side(tap_of_rack(scene, rack), scene.racks[rack].is_apart()),
+        &|replica| side(Tap::Replica(replica.id), replica.apart),
+    );
     match scene.staging.formation {
-        Formation::Row => walls.extend(runs.map(|run| {
-            let poses: Vec<Pose> = run.iter().map(|replica| replica.pose.with_y(0.0)).collect();
-            Wall::around(&poses, REPLICA + vec3(0.16, 0.1, 0.9))
-        })),
-        Formation::Columns if runs.next().is_some() => {
+        Formation::Columns if scene.replicas.iter().any(|replica| replica.apart) => {
             // The wall is slanted, because the viewer would otherwise see only its edge.
             let z = formation(scene)[0].at.z;
             let x = if scene.staging.is_narrow { 0.14 } else { 0.4 };
@@ -59,7 +86,7 @@ pub fn walls(scene: &SceneState) -> Vec<Wall> {
                 height: 1.4,
             });
         }
-        Formation::Columns | Formation::Ring => {}
+        Formation::Row | Formation::Columns | Formation::Ring => {}
     }
     walls
 }

@@ -3,14 +3,15 @@
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
 
-use super::control::{CELL, TIMER, TIMER_RADIUS, cell_middle, links};
+use super::control::{CELL, TIMER, TIMER_RADIUS, cell_middle};
 use super::cut::walls;
 use super::dimensions::{CROWN, RACK, REPLICA};
 use super::lane::{self, Lane};
-use super::paths::{Way, cable, spine_plug};
+use super::paths::{Route, cable, spine_plug};
 use super::pick::{Ray, pick};
 use super::racks::{PlacedRack, full_racks, spine_poses};
 use super::services::service_pipe;
+use super::wires::Wiring;
 use crate::scene_state::{Health, Kind, LOG_CELLS, Node, Role, SceneState};
 
 /// Hit tolerance for thin lines, in meters.
@@ -25,7 +26,6 @@ pub enum Detail {
     Timer,
     Log,
     Message(Kind),
-    ReplicaLink,
     Reservation,
     /// The status icon of a node that isn't up.
     NodeMark(Health),
@@ -49,13 +49,7 @@ pub struct Outline {
 impl Outline {
     /// The point on the outline nearest to the ray, if the ray hits it.
     fn touched(&self, ray: &Ray) -> Option<Vec3> {
-        let across = |point: Vec3| (point - ray.origin).reject_from_normalized(ray.direction);
-        let nearest = self.points.windows(2).map(|pair| {
-            let (from, way) = (across(pair[0]), across(pair[1]) - across(pair[0]));
-            let share = (-from.dot(way) / way.length_squared().max(1e-9)).clamp(0.0, 1.0);
-            (pair[0].lerp(pair[1], share), (from + way * share).length())
-        });
-        nearest.filter(|(_, miss)| *miss <= self.reach).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(at, _)| at)
+        ray.nearest_on(&self.points).filter(|(_, miss)| *miss <= self.reach).map(|(at, _)| at)
     }
 }
 
@@ -84,8 +78,9 @@ pub fn outlines(scene: &SceneState) -> Vec<Outline> {
 }
 
 fn of_control_plane(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f32)) {
+    let wiring = Wiring::of(scene);
     for message in scene.messages.iter().take(MESSAGES) {
-        if let Some(way) = Way::of_message(scene, message.from, message.to) {
+        if let Some(way) = Route::of(scene, &wiring, message) {
             add(Detail::Message(message.kind), vec![way.at(message.progress); 2], 1.5 * THIN);
         }
     }
@@ -105,9 +100,6 @@ fn of_control_plane(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f
             [0, LOG_CELLS - 1].map(|cell| pose.world(cell_middle(cell))).into(),
             CELL.y / 2.0 * pose.scale,
         );
-    }
-    for link in links(scene) {
-        add(Detail::ReplicaLink, link.into(), THIN / 2.0);
     }
 }
 

@@ -25,5 +25,7 @@ pub const REPLICA: Vec3 = Vec3::new(1.29, 0.35, 0.56);
 /// The height of the crown or flag on a replica.
 pub const CROWN: f32 = 0.27;
 
+/// The terminal that stands for the login host.
+pub const TERMINAL: Vec3 = Vec3::new(0.44, 0.4, 0.36);
 /// The scheduler's signal light.
 pub const SIGNAL: Vec3 = Vec3::new(0.2, 0.43, 0.2);

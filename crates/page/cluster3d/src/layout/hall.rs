@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use glam::{Vec2, Vec3, vec2, vec3};
-use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, RACKS_PER_POD};
+use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, RACKS_PER_POD, ROWS_PER_POD, racks_per_row};
 
 use super::dimensions::{RACK, RACK_SPACING};
 use super::pick::Bounds;
@@ -14,7 +14,6 @@ use super::pose::Pose;
 use super::racks::RackPlace;
 use crate::scene_state::SceneState;
 
-const ROWS_PER_POD: usize = 4;
 /// The distance between rows, in meters at full scale. From the home view, no row hides the one behind it.
 const ROW_PITCH: f32 = 4.4;
 /// The floor at each side of a pod's racks, and behind them, where they hide it.
@@ -59,10 +58,7 @@ impl Hall {
         if racks <= RACKS_IN_FIRST_ROW {
             return None;
         }
-        // A single pod has rows of equal length, so that its last row isn't nearly empty.
-        let longest = RACKS_PER_POD / ROWS_PER_POD;
-        let racks_per_row =
-            if racks < RACKS_PER_POD { racks.div_ceil(racks.div_ceil(longest)) } else { longest };
+        let racks_per_row = racks_per_row(racks);
         let with_columns = |columns| {
             let hall = Hall { racks, racks_per_row, columns, is_stacked: false, scale: 1.0 };
             Hall { scale: (SPACE / hall.size()).min_element().min(1.0), ..hall }

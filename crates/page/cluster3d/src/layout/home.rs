@@ -3,6 +3,7 @@
 use glam::{Vec2, Vec3, vec3};
 use switchyard_actions::camera::{DISTANCE, View};
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::{Tap, Wire};
 use switchyard_model::RackId;
 
 use super::control::{formation, row_pose};
@@ -17,6 +18,7 @@ use super::pick::Bounds;
 use super::projection::{Projection, on_picture_plane};
 use super::racks::{FloorPlan, PlacedRack, placed_racks, spine_poses};
 use super::services::service_bounds;
+use super::wires::{Wiring, is_on_floor};
 use crate::scene_state::SceneState;
 use crate::staging::Formation;
 use crate::staging::Shot;
@@ -146,7 +148,7 @@ fn reaches_corner_button(scene: &SceneState, view: &View, free: Vec2, canvas_hei
     let replica = scene.replicas.first().map(|_| row_pose(scene, 0.0).world(REPLICA * vec3(-0.5, 0.0, 0.5)));
     let lane = Lane::of(scene);
     let mut points =
-        replica.into_iter().chain([lane.pose(lane.length).at]).filter_map(|at| projection.point(at));
+        replica.into_iter().chain([lane.pose(lane.end()).at]).filter_map(|at| projection.point(at));
     points.any(|at| at.x < corner.x && at.y > free.y - corner.y)
 }
 
@@ -287,6 +289,11 @@ fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
     // The names of the racks are on the floor in front of them.
     points.extend(racks.first().map(|first| first.place.pose.world(vec3(0.0, -0.1, 1.1))));
     points.extend(nvl72::label_room(scene));
+    if is_on_floor(scene) {
+        points.extend(
+            Wiring::of(scene).strand(Wire::Drop(Tap::Login)).into_iter().flat_map(|drop| &drop.points),
+        );
+    }
     if let Some(Bounds { pose, size }) =
         Hall::in_scene(scene).filter(|hall| hall.pod_count() > 1).map(|hall| hall.floor())
     {
@@ -299,7 +306,7 @@ fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
         points.extend(super::labels::room_below_queue(scene));
         let track = Lane::of(scene);
         points.extend(
-            [-0.6, track.length / 2.0, track.length]
+            [-0.6, track.length / 2.0, track.end()]
                 .map(|along| track.pose(along).world(Vec3::Z * 0.7 * lane::DEPTH)),
         );
     }

@@ -81,7 +81,8 @@ fn services_appear_when_they_fail_and_say_what_is_wrong() {
             "Nodes (8 GPUs each)",
             "Control plane\nRaft replicas",
             "Log of\ndecisions",
-            "Job queue",
+            "Job queue (height: time limit)",
+            "Users submit here",
             "Next in line"
         ]
     );

@@ -12,7 +12,7 @@ use super::dimensions::RACK;
 use super::face::RELIEF;
 use super::hall::Hall;
 use super::hardware_labels::Callout;
-use super::lane::{self, Block, Lane, lane_blocks, pile_blocks};
+use super::lane::{self, Block, Lane, lane_blocks, pile_blocks, unsubmitted_blocks};
 use super::nvl72;
 use super::pick::Bounds;
 use super::racks::{FloorPlan, PlacedRack, Showing, full_racks, placed_racks};
@@ -61,6 +61,8 @@ pub enum LabelKind {
     Head,
     /// The number of jobs in the pile at the end of the queue.
     More,
+    /// What a cut keeps from working, above the jobs or racks that it concerns.
+    Blocked,
     /// Names of the services, and what is wrong with them.
     Services,
     /// The two sides of a partition.
@@ -106,6 +108,21 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
     far_rows(scene, &mut out);
 
     queue_positions(scene, &mut out);
+    out
+}
+
+/// What a partition has done to each side, and to the users. These are part of the picture, so they come before any note.
+pub fn partition_labels(scene: &SceneState) -> Vec<Label> {
+    let mut out = control_labels::sides_on_floor(scene);
+    out.extend(unsubmitted_blocks(scene).last().map(|last| {
+        let above =
+            Lane::of(scene).pose(Lane::of(scene).end() - 0.3).at.with_y(last.pose.at.y.max(0.3) + 0.2);
+        Label::new(
+            above,
+            format!("{} can't be submitted", counted(scene.unsubmitted_count as u64, "job")),
+            LabelKind::Blocked,
+        )
+    }));
     out
 }
 
@@ -190,7 +207,7 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
     if let Some(first) = scene.replicas.first() {
         out.push(match hall.is_some() || scene.staging.is_narrow && !scene.staging.is_low {
             true if plan.is_tiered() => {
-                Label::new(first.pose.world(vec3(-0.65, 0.72, 0.0)), "Raft replicas", LabelKind::Aside)
+                Label::new(first.pose.world(vec3(-0.6, -0.25, 0.6)), "Raft replicas", LabelKind::Aside)
             }
             true => Label::new(
                 first.pose.world(vec3(-0.6, -0.2, 0.6)),
@@ -214,12 +231,12 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
     }
     if !scene.staging.hides_queue {
         let lane = Lane::of(scene);
-        out.push(Label::new(
-            // Add a job is at the very end of the lane.
-            below_lane(scene, lane.length - if scene.staging.is_narrow { 1.6 } else { 0.9 }),
-            "Job queue",
-            LabelKind::Aside,
-        ));
+        let name = if scene.staging.is_narrow { "Job queue" } else { "Job queue (height: time limit)" };
+        out.push(Label::new(below_lane(scene, lane.length * 0.45), name, LabelKind::Part));
+        out.extend(lane.terminal().filter(|_| scene.unsubmitted.is_empty()).map(|terminal| {
+            let below = terminal.pose.world(vec3(0.0, -0.1 - 0.4 * clearance(scene), terminal.size.z / 2.0));
+            Label::new(below, "Users submit here", LabelKind::Services)
+        }));
         out.extend((!plan.is_tiered()).then(|| {
             Label::new(
                 lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),
@@ -407,7 +424,7 @@ pub fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
     }
 }
 
-/// The number of jobs in the pile, just above it. A small scene has more room beside it.
+/// The number of jobs in the pile, just above it.
 pub fn pile_label(scene: &SceneState) -> Option<Label> {
     let (lane, cubes) = (Lane::of(scene), pile_blocks(scene));
     let first = cubes.first()?;
@@ -416,7 +433,5 @@ pub fn pile_label(scene: &SceneState) -> Option<Label> {
     let above =
         lane.pose(first.along.midpoint(last)).at.with_y(0.03 + cubes.iter().map(top).fold(0.0, f32::max));
     let text = format!("+{} more", grouped((scene.pending.max(scene.queue.len()) - lane.places) as u64));
-    let at =
-        if scene.staging.has_large_queue { lane.pose(last + 0.55).world(Vec3::Y * -0.05) } else { above };
-    Some(Label::new(at, text, LabelKind::More))
+    Some(Label::new(above, text, LabelKind::More))
 }

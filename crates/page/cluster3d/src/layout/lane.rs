@@ -6,7 +6,7 @@
 use glam::{Vec2, Vec3, vec3};
 use switchyard_model::JobId;
 
-use super::dimensions::{RACK_RADIUS, SIGNAL};
+use super::dimensions::{RACK_RADIUS, SIGNAL, TERMINAL};
 use super::hall::Hall;
 use super::pick::Bounds;
 use super::pose::Pose;
@@ -55,6 +55,8 @@ pub struct Lane {
     pub places: usize,
     /// Makes the jobs taller.
     stretch: f32,
+    /// Whether the login host stands at its end.
+    has_terminal: bool,
 }
 
 impl Lane {
@@ -63,45 +65,58 @@ impl Lane {
             apex,
             radius: 200.0,
             scale,
-            length: 5.6,
+            length: if scene.staging.has_queue_beside || scene.staging.pane.is_some() { 5.6 } else { 5.1 },
             places: MOST_PALLETS,
             stretch: 1.0,
+            has_terminal: !scene.staging.hides_queue
+                && !scene.staging.has_queue_beside
+                && scene.staging.pane.is_none(),
         };
         let has_replicas = !scene.replicas.is_empty();
         match Hall::in_scene(scene) {
             None if scene.staging.has_queue_beside => {
                 straight(Pose::on_arc(RACK_RADIUS, 0.0).at + vec3(-3.43, 0.0, 0.5), 1.0)
             }
-            Some(hall) if hall.is_stacked => straight(hall.floor().pose.at.with_z(1.0), 1.0),
-            Some(_) => straight(vec3(4.0, 0.0, -1.15), 1.0),
+            Some(hall) if hall.is_stacked => straight(hall.floor().pose.at.with_z(2.4), 1.0),
+            Some(_) => straight(vec3(3.6, 0.0, -0.15), 1.0),
             // A phone has room for fewer jobs at a size that can be seen.
             None if FloorPlan::of(scene).is_tiered() => Lane {
-                length: 3.9,
-                places: 8,
+                length: 3.15,
+                places: 7,
                 stretch: 1.3,
-                ..straight(Vec3::Z * if has_replicas { 4.9 } else { 2.2 }, 1.2)
+                ..straight(Vec3::Z * if has_replicas { 6.2 } else { 2.2 }, 1.1)
             },
             None if scene.staging.pane == Some(Pane::BesideControls) => {
                 Lane { stretch: 1.4, ..straight(vec3(1.55, 0.0, 1.0), 1.1) }
             }
             None if scene.staging.pane.is_some() => Lane { stretch: 1.4, ..straight(Vec3::Z * 1.4, 0.85) },
-            None if scene.staging.is_hero => Lane { radius: 3.7, ..straight(Vec3::Z * 4.5, 1.4) },
+            None if scene.staging.is_hero => Lane { radius: 4.4, ..straight(Vec3::Z * 5.0, 1.3) },
             None if scene.staging.has_large_queue => {
-                Lane { radius: 40.0, ..straight(Vec3::Z * if has_replicas { 4.1 } else { 2.4 }, 1.3) }
+                Lane { radius: 40.0, ..straight(Vec3::Z * if has_replicas { 5.0 } else { 2.4 }, 1.2) }
             }
-            None => Lane { radius: 15.0, ..straight(Vec3::Z * if has_replicas { 3.7 } else { 1.2 }, 1.0) },
+            None => Lane { radius: 15.0, ..straight(Vec3::Z * if has_replicas { 4.4 } else { 1.2 }, 1.0) },
         }
     }
 
     /// The point `along` meters behind the front of the queue.
     pub fn pose(&self, along: f32) -> Pose {
         // The signal is in front of the queue, and counts toward its middle.
-        let yaw = self.scale * (self.length / 2.0 - 0.32 - along) / self.radius;
+        let yaw = self.scale * (self.end() / 2.0 - 0.32 - along) / self.radius;
         Pose { at: self.apex + self.radius * vec3(yaw.sin(), 0.0, yaw.cos() - 1.0), yaw, scale: self.scale }
     }
 
     pub fn signal(&self) -> Bounds {
         Bounds { pose: Pose { yaw: 0.0, ..self.pose(-0.3) }, size: SIGNAL }
+    }
+
+    pub fn terminal(&self) -> Option<Bounds> {
+        self.has_terminal
+            .then(|| Bounds { pose: Pose { yaw: 0.0, ..self.pose(self.length + 0.3) }, size: TERMINAL })
+    }
+
+    /// The distance from the front of the queue to the far side of the terminal and the jobs that wait at it.
+    pub fn end(&self) -> f32 {
+        self.length + if self.has_terminal { 0.9 } else { 0.0 }
     }
 
     /// How far the pallets of this many jobs may reach. The first few get more than their share, so that a large one looks large.
@@ -227,14 +242,14 @@ pub fn queue_blocks(scene: &SceneState) -> Vec<Block> {
     [lane_blocks(scene), pile_blocks(scene)].concat()
 }
 
-/// The jobs that the control plane hasn't accepted. They wait a little behind the queue, as far as there is room.
+/// The jobs that the control plane hasn't accepted, as a stack of cubes beyond the terminal.
 pub fn unsubmitted_blocks(scene: &SceneState) -> Vec<Block> {
+    const WIDTH: usize = 3;
     let lane = Lane::of(scene);
-    let mut from = queue_blocks(scene).iter().map(Block::end).fold(0.0, f32::max) + 0.7;
-    let block = |job: &Waiting| {
-        let block = Block::new(scene, &lane, job, from);
-        from = block.end() + GAP;
-        (block.end() <= lane.length).then_some(block)
+    let cube = |(index, job): (usize, &Waiting)| {
+        let along = lane.end() - CUBE_PITCH * (1.8 - (index % WIDTH) as f32);
+        let pose = lane.pose(along).child(Vec3::Y * (index / WIDTH) as f32 * CUBE);
+        Block { along, pose, size: Vec3::splat(CUBE), ..Block::new(scene, &lane, job, 0.0) }
     };
-    shown(scene, &scene.unsubmitted).iter().map_while(block).collect()
+    shown(scene, &scene.unsubmitted).iter().enumerate().map(cube).collect()
 }

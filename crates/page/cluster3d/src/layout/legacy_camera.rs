@@ -80,7 +80,7 @@ fn landmarks(scene: &SceneState) -> Vec<Landmark> {
         all.push(Landmark {
             thing: Thing::Signal,
             old,
-            new: Lane::of(scene).pose(0.3 + 0.8 * along).at.with_y(0.15),
+            new: Lane::of(scene).pose(0.22 + 0.73 * along).at.with_y(0.15),
         });
     }
     let last = -from_middle(0, scene.replicas.len());

@@ -37,3 +37,6 @@ pub mod stroke;
 pub mod symbols;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod wire_tests;
+pub mod wires;

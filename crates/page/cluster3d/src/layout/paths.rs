@@ -1,14 +1,16 @@
 //! Lines between things: cables, and the paths that messages and jobs take.
 
 use glam::Vec3;
+use switchyard_actions::wires::racks_per_tap;
 use switchyard_sim::Endpoint;
 
 use super::control::{inner_edge, wire};
-use super::dimensions::{CABLE_SAG, REPLICA, SIGNAL, SPINE};
+use super::dimensions::{CABLE_SAG, REPLICA, SPINE};
 use super::lane::Lane;
 use super::pose::Pose;
 use super::racks::node_face;
-use crate::scene_state::SceneState;
+use super::wires::{Wiring, is_on_floor, tap_of};
+use crate::scene_state::{Message, SceneState};
 use crate::staging::Formation;
 
 /// A sagging cable from `a` to `b`, with `steps` segments.
@@ -27,17 +29,85 @@ pub fn spine_plug(spine: &Pose, angle: f32) -> Vec3 {
     spine.world(Vec3::new((angle * 1.6).clamp(-0.48, 0.48) * SPINE.x, 0.0, SPINE.z * 0.3))
 }
 
-/// Where a message leaves or arrives: a replica's top, a node's face, or the signal for clients. `None` if that isn't shown.
+/// Where a message leaves or arrives: a replica's top, a node's face, or the terminal. `None` if that isn't shown.
 fn end_at(scene: &SceneState, end: Endpoint) -> Option<Vec3> {
     match end {
         Endpoint::Login => {
-            (!scene.staging.hides_queue).then(|| Lane::of(scene).signal().pose.at + Vec3::Y * SIGNAL.y)
+            Lane::of(scene).terminal().map(|terminal| terminal.pose.world(Vec3::Y * terminal.size.y))
         }
         Endpoint::Replica(id) => Some(scene.replica(id)?.pose.world(Vec3::Y * REPLICA.y)),
         Endpoint::Node(id) => {
             let (_, face, rack) = node_face(scene, id)?;
             Some(rack.world(face.0.point(0.04)))
         }
+    }
+}
+
+/// The path of a message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Route {
+    points: Vec<Vec3>,
+    pub length: f32,
+    /// The share of it that lies before the first cut.
+    pub cut_at: Option<f32>,
+}
+
+impl Route {
+    /// A message follows the wires where those are drawn. Otherwise it flies.
+    pub fn of(scene: &SceneState, wiring: &Wiring, message: &Message) -> Option<Self> {
+        let Message { from, to, .. } = *message;
+        if is_on_floor(scene) {
+            let (points, gap) = wiring.route(tap_of(scene, from)?, tap_of(scene, to)?)?;
+            // A node's message runs along the front of its rack.
+            let [first, last] = [from, to].map(|end| {
+                end.node().and_then(|_| end_at(scene, end)).filter(|_| racks_per_tap(scene.racks.len()) == 1)
+            });
+            let route = Route::through(first.into_iter().chain(points).chain(last).collect());
+            return Some(Route { cut_at: gap.and_then(|gap| route.share_before(gap)), ..route });
+        }
+        let points: Vec<Vec3> = if let (Endpoint::Replica(from), Endpoint::Replica(to)) = (from, to) {
+            let ends = [scene.replica(from)?, scene.replica(to)?];
+            let crosses = scene.staging.formation == Formation::Columns
+                && ends[0].is_in_minority != ends[1].is_in_minority;
+            ends.map(|end| if crosses { inner_edge(end) } else { wire(scene, end)[1] + Vec3::Y * 0.03 })
+                .into()
+        } else {
+            let (a, b) = (end_at(scene, from)?, end_at(scene, to)?);
+            let way = Way { a, b, bow: Vec3::Y * (0.1 + 0.09 * a.distance(b)) };
+            (0..=12_u8).map(|step| way.at(f32::from(step) / 12.0)).collect()
+        };
+        Some(Route::through(points))
+    }
+
+    fn through(points: Vec<Vec3>) -> Self {
+        Route { length: points.windows(2).map(|pair| pair[0].distance(pair[1])).sum(), points, cut_at: None }
+    }
+
+    /// The share of it that lies before one of its points.
+    fn share_before(&self, point: Vec3) -> Option<f32> {
+        let mut before = 0.0;
+        self.points.windows(2).find_map(|pair| {
+            let (length, reach) = (pair[0].distance(pair[1]), pair[0].distance(point));
+            before += length;
+            (reach + point.distance(pair[1]) < length + 0.001)
+                .then(|| (before - length + reach) / self.length)
+        })
+    }
+
+    /// The point at `t` from 0 to 1.
+    pub fn at(&self, t: f32) -> Vec3 {
+        let mut left = t.max(0.0) * self.length;
+        let reached = self.points.windows(2).find_map(|pair| {
+            let step = left;
+            left -= pair[0].distance(pair[1]);
+            (left < 0.0).then(|| pair[0].move_towards(pair[1], step))
+        });
+        reached.or(self.points.last().copied()).unwrap_or_default()
+    }
+
+    /// The direction of travel at `t`.
+    pub fn heading(&self, t: f32) -> Vec3 {
+        (self.at(t + 0.01) - self.at(t - 0.01)).normalize_or(Vec3::NEG_Z)
     }
 }
 
@@ -50,20 +120,6 @@ pub struct Way {
 }
 
 impl Way {
-    /// Between replicas, a message follows their links. Other messages fly.
-    pub fn of_message(scene: &SceneState, from: Endpoint, to: Endpoint) -> Option<Self> {
-        if let (Endpoint::Replica(from), Endpoint::Replica(to)) = (from, to) {
-            let ends = [scene.replica(from)?, scene.replica(to)?];
-            let crosses = scene.staging.formation == Formation::Columns
-                && ends[0].is_in_minority != ends[1].is_in_minority;
-            let [a, b] =
-                ends.map(|end| if crosses { inner_edge(end) } else { wire(scene, end)[1] + Vec3::Y * 0.03 });
-            return Some(Self { a, b, bow: Vec3::ZERO });
-        }
-        let (a, b) = (end_at(scene, from)?, end_at(scene, to)?);
-        Some(Self { a, b, bow: Vec3::Y * (0.1 + 0.09 * a.distance(b)) })
-    }
-
     /// A starting job swings outward and over the replicas.
     pub fn of_flight(a: Vec3, b: Vec3) -> Self {
         Self { a, b, bow: Vec3::new(0.6 * (a.x + b.x).signum(), 0.55, 0.0) }
@@ -77,11 +133,6 @@ impl Way {
     /// The point at `t` from 0 to 1.
     pub fn at(&self, t: f32) -> Vec3 {
         self.a.lerp(self.b, t) + self.bow * 4.0 * t * (1.0 - t)
-    }
-
-    /// The direction of travel at `t`.
-    pub fn heading(&self, t: f32) -> Vec3 {
-        (self.at((t + 0.01).min(1.0)) - self.at((t - 0.01).max(0.0))).normalize_or(Vec3::NEG_Z)
     }
 }
 

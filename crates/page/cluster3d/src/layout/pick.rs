@@ -1,16 +1,19 @@
 //! Ray picking against the bounding boxes of scene objects.
 
-use glam::Vec3;
+use glam::{Vec2, Vec3};
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::{Tap, Wire};
 
 use super::chain;
 use super::control::replica_bounds;
-use super::dimensions::{SPINE, SPINES};
+use super::dimensions::{REPLICA, SPINE, SPINES};
 use super::lane::{Lane, queue_blocks, unsubmitted_blocks};
 use super::parts::{hardware_bounds, pick_hardware, slots_of_job};
 use super::pose::Pose;
+use super::projection::Projection;
 use super::racks::spine_poses;
 use super::services::{service_bounds, service_solids};
+use super::wires::Wiring;
 use crate::scene_state::{SceneState, ServiceKind};
 
 /// A half line.
@@ -19,6 +22,19 @@ pub struct Ray {
     pub origin: Vec3,
     /// A unit vector.
     pub direction: Vec3,
+}
+
+impl Ray {
+    /// The point of a polyline that is nearest to the ray, and by how far the ray misses it.
+    pub(super) fn nearest_on(&self, points: &[Vec3]) -> Option<(Vec3, f32)> {
+        let across = |point: Vec3| (point - self.origin).reject_from_normalized(self.direction);
+        let nearest = points.windows(2).map(|pair| {
+            let (from, way) = (across(pair[0]), across(pair[1]) - across(pair[0]));
+            let share = (-from.dot(way) / way.length_squared().max(1e-9)).clamp(0.0, 1.0);
+            (pair[0].lerp(pair[1], share), (from + way * share).length())
+        });
+        nearest.min_by(|a, b| a.1.total_cmp(&b.1))
+    }
 }
 
 /// An upright bounding box, anchored at its bottom center.
@@ -60,7 +76,39 @@ impl Bounds {
     }
 }
 
-/// The first thing that the ray hits, and how far away it is.
+/// How many pixels a pointer may be from a wire. That is enough for a finger.
+const WIRE_REACH: f32 = 16.0;
+
+/// The thing at a point of the canvas. Wires are thin, so the nearest one counts where nothing else is.
+pub fn pick_at(scene: &SceneState, projection: &Projection, at: Vec2) -> Option<Thing> {
+    let ray = projection.ray(at);
+    let solid = pick(scene, &ray);
+    let wiring = Wiring::of(scene);
+    let misses_body = |id| {
+        scene.replica(id).is_some_and(|own| Bounds { pose: own.pose, size: REPLICA }.hit(&ray).is_none())
+    };
+    let near = wiring.strands.iter().filter_map(|strand| {
+        let (point, miss) = ray.nearest_on(&strand.points)?;
+        let pixels = miss * projection.pixels_per_meter(point);
+        let reach = match solid {
+            None => WIRE_REACH,
+            Some((_, distance)) if point.distance(ray.origin) < distance => WIRE_REACH / 3.0,
+            // The box around a replica's crown is mostly empty, and would hide its drop.
+            Some((Thing::Replica(id), _))
+                if strand.wire == Wire::Drop(Tap::Replica(id)) && misses_body(id) =>
+            {
+                WIRE_REACH / 2.0
+            }
+            Some(_) => return None,
+        };
+        (pixels <= reach).then_some((strand.wire, pixels))
+    });
+    near.min_by(|a, b| a.1.total_cmp(&b.1))
+        .map(|(wire, _)| Thing::Wire(wire))
+        .or(solid.map(|(thing, _)| thing))
+}
+
+/// The first solid thing that the ray hits, and how far away it is.
 pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
     let mut best: Option<(Thing, f32)> = None;
     let mut offer = |thing: Thing, hit: Option<f32>| {
@@ -74,7 +122,11 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
     for replica in &scene.replicas {
         offer(Thing::Replica(replica.id), replica_bounds(replica).hit(ray));
     }
-    for block in queue_blocks(scene) {
+    offer(
+        Thing::Wire(Wire::Drop(Tap::Login)),
+        Lane::of(scene).terminal().and_then(|terminal| terminal.hit(ray)),
+    );
+    for block in queue_blocks(scene).into_iter().chain(unsubmitted_blocks(scene)) {
         offer(Thing::Job(block.job), block.bounds().hit(ray));
     }
     for (i, pose) in spine_poses(scene.spines.len()).into_iter().enumerate() {
@@ -112,6 +164,13 @@ pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         Thing::Spine(i) => {
             let pose = *spine_poses(SPINES).get(usize::from(i))?;
             Some(Bounds { pose, size: SPINE })
+        }
+        Thing::Wire(Wire::Drop(Tap::Login)) => Lane::of(scene).terminal(),
+        Thing::Wire(wire) => {
+            let wiring = Wiring::of(scene);
+            let ends = wiring.strand(wire)?.points.iter().map(|point| (*point, *point));
+            let (low, high) = ends.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)))?;
+            Some(Bounds { pose: Pose::upright(low.midpoint(high).with_y(low.y)), size: high - low })
         }
         Thing::Signal => Some(Lane::of(scene).signal()),
         Thing::Storage => Some(service_bounds(scene, ServiceKind::Storage)),

@@ -1,10 +1,11 @@
-//! The order in which keys step through the nodes, and through the parts of one. Both wrap around.
+//! The order in which keys step through the nodes, the parts of one, and the wires. All wrap around.
 
 use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::Intent;
 use switchyard_fabric::Part;
 
 use super::drawer::Drawer;
+use super::wires::Wiring;
 use crate::scene_state::SceneState;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,6 +49,12 @@ pub fn step_part(scene: &SceneState, selected: Option<Thing>, direction: Directi
         intents.insert(0, Intent::OpenNode(node));
     }
     intents
+}
+
+/// Selects the next wire.
+pub fn step_wire(scene: &SceneState, selected: Option<Thing>, direction: Direction) -> Vec<Intent> {
+    let wires = Wiring::of(scene).strands.iter().map(|strand| Thing::Wire(strand.wire)).collect();
+    Vec::from_iter(neighbor(wires, selected, direction).map(|wire| Intent::Select(Some(wire))))
 }
 
 fn neighbor(mut things: Vec<Thing>, current: Option<Thing>, direction: Direction) -> Option<Thing> {

@@ -1,17 +1,22 @@
 //! Finds the hosts that a freehand stroke separates from the rest.
 //!
-//! An open stroke is extended at both ends to divide the plane. A closed stroke encircles hosts.
+//! An open stroke is extended at both ends to divide the plane. A closed stroke encircles hosts. A short stroke
+//! across one drop cuts only that. The login host stays with the majority of the replicas, unless the stroke crosses its drop
+//! or encircles it.
 
 use std::collections::BTreeSet;
 use std::f32::consts::{PI, TAU};
 
 use glam::{Vec2, Vec3};
+use switchyard_actions::wires::Wire;
 use switchyard_model::CollectTree;
 use switchyard_sim::Endpoint;
 
-use super::dimensions::{REPLICA, SIGNAL};
+use super::dimensions::REPLICA;
 use super::lane::Lane;
+use super::projection::Projection;
 use super::racks::placed_racks;
+use super::wires::{Strand, Wiring, tap_of};
 use crate::scene_state::SceneState;
 
 /// Minimum stroke length in pixels. Shorter strokes are treated as accidental.
@@ -23,8 +28,67 @@ const END: f32 = 24.0;
 /// Farther than any canvas reaches, in pixels.
 const FAR: f32 = 20_000.0;
 
-/// Every host with the point that a cut has to pass: the middle of a replica, of a node's face, or of the signal.
-pub fn hosts(scene: &SceneState) -> Vec<(Endpoint, Vec3)> {
+/// A stroke of up to this many pixels is short.
+const SHORT: f32 = 90.0;
+
+/// Where the hosts and their drops are on the screen.
+#[derive(Clone, Debug, Default)]
+pub struct Targets {
+    pub hosts: Vec<(Endpoint, Vec2)>,
+    drops: Vec<(Vec<Endpoint>, Vec<Vec2>)>,
+}
+
+impl Targets {
+    pub fn of(scene: &SceneState, projection: &Projection) -> Self {
+        let hosts: Vec<_> =
+            hosts(scene).into_iter().filter_map(|(host, at)| Some((host, projection.point(at)?))).collect();
+        let drop = |strand: &Strand| {
+            let Wire::Drop(tap) = strand.wire else { return None };
+            let own = hosts.iter().map(|(host, _)| *host).filter(|host| tap_of(scene, *host) == Some(tap));
+            Some((own.collect(), strand.points.iter().filter_map(|at| projection.point(*at)).collect()))
+        };
+        Targets { drops: Wiring::of(scene).strands.iter().filter_map(drop).collect(), hosts }
+    }
+
+    /// The hosts that a stroke cuts off. Empty if it separates nothing.
+    pub fn cut_by(&self, stroke: &[Vec2]) -> BTreeSet<Endpoint> {
+        let crossed: Vec<_> =
+            self.drops.iter().filter(|(_, points)| crosses(stroke, points)).map(|(hosts, _)| hosts).collect();
+        if let [hosts] = crossed[..]
+            && (SHORTEST..SHORT).contains(&length(stroke))
+            && !is_ring(stroke)
+        {
+            return hosts.iter().copied().collect_tree();
+        }
+        let is_encircled = |(host, at): &(Endpoint, Vec2)| {
+            *host == Endpoint::Login && is_ring(stroke) && contains(stroke, *at)
+        };
+        if crossed.iter().any(|hosts| hosts.contains(&Endpoint::Login)) || self.hosts.iter().any(is_encircled)
+        {
+            return parted(stroke, &self.hosts);
+        }
+        let others: Vec<_> =
+            self.hosts.iter().copied().filter(|(host, _)| *host != Endpoint::Login).collect();
+        let mut side = parted(stroke, &others);
+        let replicas = others.iter().filter(|(host, _)| host.replica().is_some());
+        if 2 * replicas.clone().filter(|(host, _)| side.contains(host)).count() > replicas.count() {
+            side.insert(Endpoint::Login);
+        }
+        side
+    }
+}
+
+/// Whether two polylines cross.
+fn crosses(one: &[Vec2], other: &[Vec2]) -> bool {
+    let straddles = |line: &[Vec2], ends: &[Vec2]| {
+        let is_left = |point: Vec2| (line[1] - line[0]).perp_dot(point - line[0]) > 0.0;
+        is_left(ends[0]) != is_left(ends[1])
+    };
+    one.windows(2).any(|a| other.windows(2).any(|b| straddles(a, b) && straddles(b, a)))
+}
+
+/// Every host with the point that a cut has to pass: the middle of a replica, of a node's face, or of the terminal.
+fn hosts(scene: &SceneState) -> Vec<(Endpoint, Vec3)> {
     let replicas = scene
         .replicas
         .iter()
@@ -33,8 +97,10 @@ pub fn hosts(scene: &SceneState) -> Vec<(Endpoint, Vec3)> {
         let nodes = placed.rack.nodes.iter().enumerate();
         nodes.map(move |(place, node)| (Endpoint::Node(node.id), placed.node_front(place)))
     });
-    let login = (Endpoint::Login, Lane::of(scene).signal().pose.at + Vec3::Y * SIGNAL.y / 2.0);
-    replicas.chain(nodes).chain([login]).collect()
+    let login = Lane::of(scene)
+        .terminal()
+        .map(|terminal| (Endpoint::Login, terminal.pose.world(Vec3::Y * terminal.size.y / 2.0)));
+    replicas.chain(nodes).chain(login).collect()
 }
 
 /// Whether a stroke ends near its start.
@@ -45,7 +111,7 @@ pub fn is_ring(stroke: &[Vec2]) -> bool {
 
 /// The hosts inside a closed stroke, or the smaller group on one side of an open stroke. Empty if the stroke
 /// separates nothing.
-pub fn parted(stroke: &[Vec2], hosts: &[(Endpoint, Vec2)]) -> BTreeSet<Endpoint> {
+fn parted(stroke: &[Vec2], hosts: &[(Endpoint, Vec2)]) -> BTreeSet<Endpoint> {
     if length(stroke) < SHORTEST {
         return BTreeSet::new();
     }

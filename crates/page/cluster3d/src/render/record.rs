@@ -68,8 +68,11 @@ impl Block {
     }
 
     pub(super) fn is_lit_tile(&self) -> bool {
-        let groups =
-            [(MaterialId::Run(0), MaterialId::Block(0)), (MaterialId::Dimmed(0), MaterialId::DimmedBlock(0))];
+        let groups = [
+            (MaterialId::Run(0), MaterialId::Block(0)),
+            (MaterialId::Dimmed(0), MaterialId::DimmedBlock(0)),
+            (MaterialId::Faded(0), MaterialId::Term(0)),
+        ];
         groups.iter().any(|(first, next)| (first.index()..next.index()).contains(&self.look[0].into()))
     }
 

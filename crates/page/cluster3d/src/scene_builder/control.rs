@@ -6,7 +6,6 @@ use switchyard_model::NodeId;
 use switchyard_raft::Role as RaftRole;
 use switchyard_sim::{Agent, Endpoint, NodeState, Replica as SimReplica, World};
 
-use super::parted::are_partitioned;
 use crate::layout::pose::Pose;
 use crate::log_conflict::LogConflict;
 use crate::scene_state::{LOG_CELLS, Lease, LogEntry, Replica, Role};
@@ -57,8 +56,6 @@ pub(super) fn replicas(
             timer: 0.0,
             paused: replica.is_up() && world.is_paused(Endpoint::Replica(id)),
             apart: apart(Endpoint::Replica(id)),
-            side: (world.replicas().iter().map(SimReplica::id))
-                .find(|other| !are_partitioned(world, Endpoint::Replica(id), Endpoint::Replica(*other))),
             is_in_minority: apart(Endpoint::Replica(id))
                 || stranded.iter().chain(&replaced).any(|conflict| conflict.holders.contains(&id)),
         };

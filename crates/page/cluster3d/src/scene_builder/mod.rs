@@ -4,6 +4,7 @@ mod control;
 mod footprint;
 mod hardware;
 mod parted;
+mod pulses;
 mod queue;
 mod traffic;
 
@@ -17,6 +18,7 @@ use switchyard_actions::kubernetes::held_on;
 use switchyard_actions::operations::Failure;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, SLOTS_PER_NODE};
+use switchyard_actions::wires::Network;
 use switchyard_actions::words::{rack_name, start_time};
 use switchyard_controls::intent::Coloring;
 use switchyard_model::{Job, JobId, NodeId, Rack as FleetRack, SharedSort};
@@ -57,6 +59,7 @@ pub struct SceneBuilder {
     spotlight_seen: Option<JobId>,
     losses_seen: u64,
     racks: Glow,
+    pulses: pulses::Sampler,
 }
 
 impl SceneBuilder {
@@ -106,6 +109,8 @@ impl SceneBuilder {
         let glows = self.racks.lights().fold(0.0f32, f32::max);
         let mut animations = self.starts(world);
         animations.extend(self.losses(world, messages));
+        let sent = self.pulses.sample(world);
+        animations.extend(sent.into_iter().filter(|_| !messages).map(Animation::Sent));
         let (staging, first_index) = (self.staging, control::first_index(world, self.staging));
         self.stalls = world.stalls().collect();
         let awaited = self.awaited.clone().or_else(|| staging.shows_gap.then(|| first_reservation(world))?);
@@ -136,6 +141,7 @@ impl SceneBuilder {
             has_gpus: world.fleet().has_gpus(),
             gpus_per_node: gpus_per_node(world),
             is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
+            network: if world.has_hidden_faults() { Network::default() } else { Network::of(world) },
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
             passes: reference.and_then(|from| passes(world, from)),
@@ -144,6 +150,7 @@ impl SceneBuilder {
             scores: Vec::new(),
             queue: self.queue(world),
             unsubmitted: self.unsubmitted(world),
+            unsubmitted_count: world.unaccepted().count(),
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
                 from: start_time(world.names(), kept.at, world.now()),
@@ -181,9 +188,9 @@ impl SceneBuilder {
         scene
     }
 
-    /// Makes the lights of the racks' switches independent of the scenes before.
+    /// Makes the pulses and the lights of the racks' switches independent of the scenes before.
     pub fn forget_traffic(&mut self) {
-        self.racks = Glow::default();
+        (self.racks, self.pulses) = Default::default();
     }
 
     /// Updates the switches' traffic lights in a frame that builds no scene, because they show the traffic per frame.

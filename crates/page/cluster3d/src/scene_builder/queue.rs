@@ -5,7 +5,6 @@ use switchyard_sim::{JobRecord, JobState, World};
 
 use super::{SceneBuilder, footprint};
 use crate::layout::lane::{Lane, MOST_JOBS, MOST_PALLETS};
-use crate::queries::unaccepted;
 use crate::scene_state::{SceneState, Waiting};
 
 impl SceneBuilder {
@@ -43,7 +42,7 @@ impl SceneBuilder {
     }
 
     pub(super) fn unsubmitted(&self, world: &World) -> Vec<Waiting> {
-        let jobs = unaccepted(world).take(MOST_PALLETS);
+        let jobs = world.unaccepted().take(MOST_PALLETS);
         jobs.map(|job| footprint::waiting(world, job, self.accounts().color_of(job))).collect()
     }
 }

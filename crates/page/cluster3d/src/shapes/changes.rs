@@ -72,6 +72,6 @@ fn changed<'a>(before: &'a States, now: &'a States) -> impl Iterator<Item = Thin
 fn started(scene: &SceneState) -> impl Iterator<Item = Thing> + '_ {
     scene.animations.iter().filter_map(|animation| match animation {
         Animation::Started { job, .. } => Some(Thing::Job(*job)),
-        Animation::Lost(_) => None,
+        Animation::Lost(_) | Animation::Sent(_) => None,
     })
 }

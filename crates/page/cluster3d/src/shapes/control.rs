@@ -4,9 +4,9 @@ use std::f32::consts::FRAC_PI_2;
 
 use bevy::prelude::*;
 
-use super::draw_list::{CachedZone, DrawList, Frame, Pen, ZoneCache};
+use super::draw_list::{CachedZone, DrawList, Frame, ZoneCache};
 use super::{Animating, CurrentScene, ReducedMotion, approach, crown, ease_out};
-use crate::layout::control::{CELL, TIMER, TIMER_RADIUS, cell_middle, links};
+use crate::layout::control::{CELL, TIMER, TIMER_RADIUS, cell_middle};
 use crate::layout::dimensions::REPLICA;
 use crate::layout::pose::Pose;
 use crate::palette::MaterialId;
@@ -29,14 +29,12 @@ pub(super) struct Cache {
     servers: ZoneCache<Vec<(Pose, Role, bool)>>,
     logs: ZoneCache<Vec<Log>>,
     timers: ZoneCache<Vec<(Pose, f32)>>,
-    links: ZoneCache<Vec<[Vec3; 2]>>,
 }
 
 pub(super) fn draw(scene: &SceneState, picture: &mut Picture, cache: &mut Cache) {
     draw_servers(scene, picture, &mut cache.servers);
     draw_logs(scene, picture, &mut cache.logs);
     draw_timers(scene, picture, &mut cache.timers);
-    draw_links(scene, picture, &mut cache.links);
 }
 
 fn draw_servers(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Vec<(Pose, Role, bool)>>) {
@@ -196,10 +194,4 @@ fn draw_timers(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<V
             }
         },
     );
-}
-
-fn draw_links(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Vec<[Vec3; 2]>>) {
-    zone.show(picture, links(scene), |draw_list, links| {
-        links.iter().for_each(|&[from, to]| draw_list.segment(from, to, Pen::new(MaterialId::Track, 2.2)));
-    });
 }

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 
-use super::{CurrentScene, Drawing, control, floor, leases, network, power, services};
+use super::{CurrentScene, Drawing, control, floor, leases, network, power, services, wires};
 use crate::render::Picture;
 
 pub(super) fn plugin(app: &mut App) {
@@ -17,6 +17,7 @@ struct Fixtures {
     network: network::Cache,
     control: control::Cache,
     services: services::Cache,
+    wires: wires::Cache,
 }
 
 fn draw(scene: Res<CurrentScene>, picture: ResMut<Picture>, mut fixtures: Local<Fixtures>) {
@@ -27,4 +28,5 @@ fn draw(scene: Res<CurrentScene>, picture: ResMut<Picture>, mut fixtures: Local<
     network::draw(scene, picture, &mut fixtures.network);
     control::draw(scene, picture, &mut fixtures.control);
     services::draw(scene, picture, &mut fixtures.services);
+    wires::draw(scene, picture, &mut fixtures.wires);
 }

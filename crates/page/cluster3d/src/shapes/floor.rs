@@ -1,8 +1,9 @@
-//! What is on the floor besides racks, replicas and jobs: a pool of light, the slabs of a hall, the queue's lane, and the scheduler's signal.
+//! What is on the floor besides racks, replicas and jobs: a pool of light, the slabs of a hall, the queue's lane, the scheduler's signal and the users' terminal.
 
 use bevy::prelude::*;
 
 use super::draw_list::{DrawList, Frame, Opacity, Pen, ZoneCache};
+use crate::layout::dimensions::TERMINAL;
 use crate::layout::hall::Hall;
 use crate::layout::lane::{self, Lane};
 use crate::palette::MaterialId;
@@ -39,7 +40,7 @@ fn draw_lane(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Opt
         (!scene.staging.hides_queue).then(|| (Lane::of(scene), scene.signal)),
         |draw_list, shown| {
             let Some((lane, state)) = shown else { return };
-            let (pen, end) = (Pen::new(MaterialId::Track, 1.8).alpha(0.8), lane.length - 0.5);
+            let (pen, end) = (Pen::new(MaterialId::Track, 1.8).alpha(0.8), lane.length - 0.8);
             for side in [-0.5, 0.5] {
                 let edge = |from: f32, to: f32| -> Vec<Vec3> {
                     (0..=16_u8)
@@ -56,8 +57,29 @@ fn draw_lane(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Opt
                 draw_list.fading(&edge(end, end + 0.9), pen, (1.0, 0.0));
             }
             signal(draw_list, &Frame::from(lane.signal().pose), *state);
+            lane.terminal().iter().for_each(|bounds| terminal(draw_list, &Frame::from(bounds.pose)));
         },
     );
+}
+
+/// A monitor with a prompt, and a keyboard.
+fn terminal(draw_list: &mut DrawList, foot: &Frame) {
+    draw_list.shadow(foot, TERMINAL.with_y(0.2) - 0.04);
+    draw_list.block(&foot.moved(Vec3::Z * 0.1), Vec3::new(0.4, 0.03, 0.17), 0.01, MaterialId::Case);
+    draw_list.block(&foot.moved(Vec3::Z * -0.1), Vec3::new(0.08, 0.1, 0.05), 0.0, MaterialId::Case);
+    draw_list.block(
+        &foot.moved(Vec3::new(0.0, 0.09, -0.08)),
+        Vec3::new(TERMINAL.x, TERMINAL.y - 0.09, 0.05),
+        0.014,
+        MaterialId::Case,
+    );
+    let screen = foot.moved(Vec3::new(0.0, 0.245, -0.052));
+    draw_list.rectangle(&screen, Vec2::new(0.385, 0.25), MaterialId::Recess);
+    let prompt = [(-0.14, 0.08), (-0.08, 0.035), (-0.14, -0.01), (-0.04, -0.01), (0.05, -0.01)];
+    let prompt = prompt.map(|(x, y)| screen.point(Vec3::new(x, y, 0.004)));
+    for line in [&prompt[..3], &prompt[3..]] {
+        draw_list.path(line, Pen::new(MaterialId::Good, 2.0));
+    }
 }
 
 /// The upper lamp means go, and the lower one wait.

@@ -26,6 +26,7 @@ mod services;
 mod stall_wave;
 
 mod tiles;
+mod wires;
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;

@@ -95,17 +95,13 @@ fn draw(
             draw_ring(&mut draw_list, &foot, &block);
         }
     }
-    for cube in pile {
-        now.insert(cube.job, place_of(cube));
+    now.extend(pile.iter().map(|cube| (cube.job, place_of(cube))));
+    for cube in pile.iter().chain(&unsubmitted) {
         let foot = Frame::from(cube.pose);
         draw_list.block(&foot.moved(lift(cube)), cube.size, 0.012, material(cube));
         if cube.pose.at.y <= 0.0 {
             draw_on_floor(&mut draw_list, &foot, cube);
         }
-    }
-    for block in &unsubmitted {
-        let frame = Frame::from(block.pose);
-        draw_list.outline(&frame, block.size, Pen::new(MaterialId::Mark(block.color), 2.0).dashed(0.08));
     }
     view.unsubmitted = unsubmitted;
     let before = std::mem::replace(&mut places.now, now);

@@ -8,7 +8,7 @@ use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 use super::{Item, table};
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 20] = [
+const REGIONS: [(&str, &str); 21] = [
     ("navigation", "Navigation"),
     ("caption", "What is happening"),
     ("files", "Your files"),
@@ -20,6 +20,7 @@ const REGIONS: [(&str, &str); 20] = [
     ("clues", "Your clues"),
     ("pen hint", "Draw a partition"),
     ("add job", "Queue"),
+    ("camera", "View"),
     ("editor", "Editor"),
     ("jobs", "Job table"),
     ("strip", "Scene chart"),

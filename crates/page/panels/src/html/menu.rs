@@ -44,9 +44,28 @@ impl<'a> Menu<'a> {
         show_overlay(ctx, BLOCK, self.name, Modality::None, menu);
     }
 
-    /// Shows a menu without a button, whose upper left corner is at `at` if it fits there.
-    pub(crate) fn show_at(self, ctx: &Context, at: Pos2, close: &Intent, items: Vec<Element>) {
+    /// Shows a menu without a button, whose upper left corner is at `at` if it fits there. It moves aside for its `subject`.
+    pub(crate) fn show_at(
+        self,
+        ctx: &Context,
+        at: Pos2,
+        subject: Option<egui::Rect>,
+        close: &Intent,
+        items: Vec<Element>,
+    ) {
         let menu = self.html(text("div.backdrop", "").sends(close), items);
+        let edges = subject.map(|rect| {
+            format!(
+                "{:.0} {:.0} {:.0} {:.0} {:.0} {:.0}",
+                at.x,
+                at.y,
+                rect.left(),
+                rect.top(),
+                rect.right(),
+                rect.bottom()
+            )
+        });
+        let menu = menu.set_some("data-subject", edges);
         show_overlay(ctx, BLOCK, self.name, Modality::None, menu.length("--x", at.x).length("--y", at.y));
     }
 

@@ -130,19 +130,22 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
             Align2::RIGHT_CENTER.anchor_size(at.lerp(label.target?, 0.5) - vec2(12.0, 0.0), size)
         }
         LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
-        LabelKind::More | LabelKind::Services | LabelKind::Circled => centered.translate(vec2(
+        LabelKind::More
+        | LabelKind::Blocked
+        | LabelKind::Services
+        | LabelKind::Circled
+        | LabelKind::Majority
+        | LabelKind::Minority => centered.translate(vec2(
             (free.left() + 4.0 - centered.left()).max(0.0) + (free.right() - 4.0 - centered.right()).min(0.0),
             match kind {
                 // The circles reach below their jobs.
                 LabelKind::Circled => 5.0,
-                LabelKind::More => -4.0 - size.y / 2.0,
+                LabelKind::More | LabelKind::Blocked => -4.0 - size.y / 2.0,
                 _ => 0.0,
             },
         )),
         LabelKind::Position => centered.expand2(vec2(3.0, 0.0)),
-        LabelKind::Part | LabelKind::Rack | LabelKind::Head | LabelKind::Majority | LabelKind::Minority => {
-            centered
-        }
+        LabelKind::Part | LabelKind::Rack | LabelKind::Head => centered,
         LabelKind::OnPart(_) => (size.x <= 2.0 * label.room).then_some(centered)?,
         LabelKind::Trouble(_) => {
             let size = Some(text.size() + vec2(24.0, 4.0)).filter(|size| size.x + 2.0 <= label.room)?;
@@ -170,6 +173,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
             | LabelKind::Minority
             | LabelKind::Circled
             | LabelKind::More
+            | LabelKind::Blocked
     );
     (is_attached || !overlay.subjects.iter().any(|subject| subject.intersects(rect))).then_some(Placed {
         kind,
@@ -209,13 +213,14 @@ fn show(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors) 
     let ink = match kind {
         LabelKind::Leader => colors.leader_text,
         LabelKind::OnPart(Surface::Plain) => UiColors::of_theme(egui::Theme::Dark).text,
-        LabelKind::Minority => colors.bad,
+        LabelKind::Majority => colors.good,
+        LabelKind::Minority | LabelKind::Blocked => colors.bad,
         LabelKind::Circled => colors.info,
         LabelKind::OnPart(Surface::Silver) => Color32::BLACK,
         LabelKind::OnPart(Surface::Job(color)) => {
             ink_on(UiColors::of_theme(egui::Theme::Dark).job(palette, *color))
         }
-        LabelKind::Replica | LabelKind::Majority | LabelKind::Head | LabelKind::More => colors.text,
+        LabelKind::Replica | LabelKind::Head | LabelKind::More => colors.text,
         _ => colors.muted,
     };
     let anchor = match kind {

@@ -2,6 +2,8 @@
 
 use egui::{Context, Rect};
 use switchyard_actions::operations::Failure;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::{Tap, Wire};
 use switchyard_controls::intent::{Cut, CutDirection, Intent};
 use switchyard_view::layout::home::corner_button;
 use switchyard_view::scenes::{self, Button, ButtonIcon, Choice, SceneControl, SceneView};
@@ -126,11 +128,12 @@ fn partition(ctx: &Context, view: &Button, is_short: bool) -> Element {
                 .set("aria-label", name)
                 .set("aria-description", question)
         });
-        let pens =
-            [("Draw a partition", CutDirection::Both), ("Draw a one-way partition", CutDirection::Out)].map(
-                |(label, direction)| menu_item(label, &Intent::TakePen(Some(direction))).set("title", ABOUT),
-            );
-        cuts.into_iter().chain(pens).collect()
+        let wire = Intent::Select(Some(Thing::Wire(Wire::Drop(Tap::Racks(0)))));
+        let others = [
+            menu_item("Choose a wire to cut", &wire).set("title", "You can also click any wire"),
+            menu_item("Draw a partition", &Intent::TakePen(Some(CutDirection::Both))).set("title", ABOUT),
+        ];
+        cuts.into_iter().chain(others).collect()
     };
     let arrow = Control::icon_only(NAME, Icon::Down, Look::Plain).html().set("title", NAME);
     let main =

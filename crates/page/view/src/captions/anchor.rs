@@ -14,6 +14,7 @@ use crate::layout::parts::rack_bounds;
 use crate::layout::pick::{Bounds, bounds_of};
 use crate::layout::pose::Pose;
 use crate::layout::racks::{Showing, full_racks, placed_racks};
+use crate::layout::wires::{Wiring, is_on_floor};
 use crate::scene_state::{Health, LOG_CELLS, Node, SceneState};
 
 const MOST_SUBJECTS: usize = 24;
@@ -52,6 +53,22 @@ pub fn inscribed_bounds(scene: &SceneState) -> Vec<Bounds> {
         full_racks(scene).flat_map(|placed| &placed.rack.nodes).filter(|node| node.health == Health::Down);
     let dead = nodes.filter_map(|node| bounds_of(scene, Thing::Node(node.id)));
     scene.replicas.iter().map(replica_bounds).chain(dead).collect()
+}
+
+/// A thin box along each stretch of wire while the network is split, since the wires then show who can talk to whom.
+pub fn wire_bounds(scene: &SceneState) -> Vec<Bounds> {
+    let strands =
+        if scene.network.is_split() && is_on_floor(scene) { Wiring::of(scene).strands } else { Vec::new() };
+    let stretches = strands
+        .iter()
+        .flat_map(|strand| strand.points.windows(2))
+        .filter(|ends| ends[0].y.max(ends[1].y) < 0.1);
+    stretches
+        .map(|ends| Bounds {
+            pose: Pose::upright(ends[0].midpoint(ends[1])),
+            size: (ends[0] - ends[1]).abs() + 0.06,
+        })
+        .collect()
 }
 
 /// The racks and pending jobs that a label would hide. Distant racks show too little to matter.

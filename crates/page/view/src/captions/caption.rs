@@ -195,6 +195,8 @@ pub struct Focus {
     pub spotlight: Option<JobId>,
     /// After this many seconds of play the scene returns to normal. Without a value, it lasts as long as the caption.
     pub secs: Option<f64>,
+    /// Whether its event is long past, so that a visitor who has only just arrived gets no close-up of it.
+    pub is_old: bool,
 }
 
 impl Focus {
@@ -268,7 +270,7 @@ impl Caption {
             }
             Some(node) if open == Some(node) => None,
             Some(node) => Some(Offer::main("Open node", Intent::OpenNode(Some(node)))),
-            None if view.thing.part().is_some() => None,
+            None if view.thing.part().is_some() || matches!(view.thing, Thing::Wire(_)) => None,
             None => Some(Offer::new("Zoom in", Intent::Frame)),
         };
         let actions = view.acts.iter().filter(|act| act.intent != Intent::Frame);

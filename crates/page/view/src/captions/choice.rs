@@ -104,13 +104,13 @@ fn adjust_offers(caption: &mut Caption, viewer: Viewer, is_in_lab: bool) {
 
 /// With captions turned off, the scene still turns to the subject of the story.
 fn without_words(story: &Caption, headline: Caption) -> Caption {
-    let Focus { shot, shows_gap, pinned_job, spotlight, secs, .. } = story.focus;
+    let Focus { shot, shows_gap, pinned_job, spotlight, secs, is_old, .. } = story.focus;
     Caption {
         topic: story.topic,
         offers: story.offers.clone(),
         lab: story.lab,
         lifetime: story.lifetime,
-        focus: Focus { shot, shows_gap, pinned_job, spotlight, secs, ..Focus::default() },
+        focus: Focus { shot, shows_gap, pinned_job, spotlight, secs, is_old, ..Focus::default() },
         ..headline
     }
 }

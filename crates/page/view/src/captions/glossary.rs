@@ -4,6 +4,7 @@ use std::mem::{Discriminant, discriminant};
 
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::{Tap, Wire};
 
 use switchyard_fabric::Part;
 
@@ -63,6 +64,14 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
             "Scheduler",
             "The light is at the bottom while jobs are pending, at the top when the queue is empty, and off without a leader.",
         ),
+        Thing::Wire(Wire::Drop(Tap::Login)) => (
+            "Login host",
+            "Users submit their jobs here. While it can't reach a leader, the jobs pile up beside it.",
+        ),
+        Thing::Wire(_) => (
+            "Network wire",
+            "Heartbeats, log entries and submissions travel over these wires. Click one to cut or repair it.",
+        ),
         Thing::Storage => (
             "Storage",
             "Storage holds every job's script. A new job is accepted only if its script can be saved.",
@@ -94,10 +103,6 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
             "A solid entry is committed, an outlined one isn't yet, and a dark one is missing. The shade changes with each term.",
         ),
         Detail::Message(kind) => ("Message", about_message(kind)),
-        Detail::ReplicaLink => (
-            "Replica network",
-            "The replicas exchange messages over this line. Slow down to watch them one by one.",
-        ),
         Detail::Reservation => (
             "Reservation",
             "These nodes are reserved for the first job in the queue, and outlined in its color. Another job can use them if it will finish before the reservation begins.",
@@ -124,7 +129,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::Lane => (
             "Queue",
-            "Pending jobs wait here, with the first one next to the signal light. A larger block is a larger job.",
+            "Pending jobs wait here, with the first one next to the signal light. Each column is a GPU, and its height shows the time limit.",
         ),
     }
 }
@@ -192,6 +197,7 @@ fn tour(scene: &SceneState) -> Vec<(Stop, Caption)> {
         node.filter(|_| scene.hardware.build.has_nvlink())
             .map(|node| Thing::Part(Part::NvSwitch(node.id, 0))),
         rack.map(|rack| Thing::Leaf(rack.id)),
+        scene.replicas.first().map(|_| Thing::Wire(Wire::Drop(Tap::Racks(0)))),
         Some(Thing::Spine(0)),
         Some(Thing::Storage),
         Some(Thing::Accounting),

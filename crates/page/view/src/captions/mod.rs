@@ -24,7 +24,7 @@ mod story;
 #[cfg(test)]
 mod tests;
 
-pub use anchor::{anchor_bounds, inscribed_bounds, scenery_bounds, subject_bounds};
+pub use anchor::{anchor_bounds, inscribed_bounds, scenery_bounds, subject_bounds, wire_bounds};
 pub use caption::{Anchor, Caption, Focus, LabLink, Note, Offer, Shot, Tone, Topic};
 pub use choice::{CaptionSources, Viewer, choose};
 pub(crate) use election::{control_plane, letters, tally};

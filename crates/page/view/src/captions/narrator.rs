@@ -22,6 +22,7 @@ impl Narrator {
         let secs = if is_new { 0.0 } else { self.secs + played_secs.unwrap_or(0.0) };
         let is_on_replicas = matches!(caption.focus.shot, Shot::ControlPlane | Shot::Logs);
         let replica_secs = match (is_on_replicas, caption.focus.secs) {
+            (true, Some(limit)) if caption.focus.is_old && (interrupts || self.replica_secs <= 0.0) => limit,
             _ if interrupts => 0.0,
             (true, None) => 0.0,
             (true, Some(_)) => self.replica_secs + played_secs.unwrap_or(0.0),

@@ -58,7 +58,7 @@ pub(super) fn replica(world: &World, id: ReplicaId) -> Option<InspectorView> {
                 view.detail = log("It will catch up when it is resumed.");
             } else if is_isolated {
                 view.say("is isolated from the majority");
-                view.detail = log("It will catch up when the network heals.");
+                view.detail = log("It will catch up when the network is repaired.");
             }
         }
     }

@@ -12,6 +12,7 @@ mod service;
 pub(crate) mod speed;
 #[cfg(test)]
 mod tests;
+pub(crate) mod wire;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::commands::describe_command;
@@ -133,6 +134,7 @@ impl InspectorView {
             Thing::Leaf(rack) => machine::leaf(world, rack),
             Thing::Spine(number) => Some(machine::spine(world, number)),
             Thing::Replica(replica) => control::replica(world, replica),
+            Thing::Wire(wire) => wire::view(world, wire),
             Thing::Signal => Some(control::signal(world)),
             Thing::Storage => Some(service::storage(world)),
             Thing::Accounting => Some(service::accounting(world)),

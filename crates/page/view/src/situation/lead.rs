@@ -120,11 +120,10 @@ impl Candidates<'_> {
             };
         }
         match command {
-            Command::Heal => (LogConflict::stranded(self.world).map(|_| Fact::LogsDiffer))
-                .or_else(|| {
-                    self.after_repair(at).filter(|_| LogConflict::just_replaced(self.world).is_none())
-                })
-                .or_else(|| LogConflict::replaced(self.world, at).map(Fact::EntryReplaced)),
+            Command::Heal | Command::HealSide(_) => (LogConflict::stranded(self.world)
+                .map(|_| Fact::LogsDiffer))
+            .or_else(|| self.after_repair(at).filter(|_| LogConflict::just_replaced(self.world).is_none()))
+            .or_else(|| LogConflict::replaced(self.world, at).map(Fact::EntryReplaced)),
             Command::RestartNode(_) | Command::RestartReplica(_) => self.after_repair(at),
             Command::Inject(fault) => self.aborted(fault.part()?, at),
             Command::SetBackfill(true) => self.now.gap.as_ref()?.filler.map(Fact::Backfilled),

@@ -14,7 +14,7 @@ mod nodes;
 use switchyard_actions::baseline::{BaselineView, Effect, Load, split_last_act, visitor_acts};
 use switchyard_actions::fault_display;
 use switchyard_actions::switch::UsualLoad;
-pub(crate) use switchyard_cluster3d::queries::{has_new_term, unaccepted};
+pub(crate) use switchyard_cluster3d::queries::has_new_term;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::faults::Fault;
@@ -122,7 +122,7 @@ impl Situation {
             gap: backfill.and_then(|action| Gap::of(world, action.at)),
             load: history[history.len() - 1],
             history,
-            unaccepted: unaccepted(world).count(),
+            unaccepted: world.unaccepted().count(),
             compares_all: !context.is_lab
                 && comparison.as_ref().zip(by_visitor.first()).is_some_and(|(comparison, first)| {
                     !comparison.baseline.swapped && comparison.baseline.since == first.at

@@ -285,7 +285,7 @@ impl World {
                 false => usage.add_node(taken.cpus, node.capacity.cpus),
             }
         }
-        self.context.recorder.sample(at, usage);
+        self.context.recorder.sample(at, usage, 0);
     }
 
     fn resume_running_jobs(&mut self) {

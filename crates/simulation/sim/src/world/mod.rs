@@ -199,7 +199,8 @@ impl World {
                 let usage = self.context.recorder.sampled_usage.unwrap_or_else(|| self.usage());
                 let stuck = self.stuck_at(at);
                 self.context.recorder.sample_stuck(stuck);
-                self.context.recorder.sample(at, usage);
+                let unaccepted = self.unaccepted_at(self.context.recorder.next_sample()).count() as u32;
+                self.context.recorder.sample(at, usage, unaccepted);
             }
             self.context.now = at;
             self.context.checker.at(at);

@@ -4,12 +4,13 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use imbl::Vector;
-use switchyard_model::{Fleet, Job, JobId, NodeId, RunDigest, SharedSort, SimDuration, SimTime};
+use switchyard_model::{Fleet, Job, JobId, JobSpec, NodeId, RunDigest, SharedSort, SimDuration, SimTime};
 use switchyard_raft::Term;
 use switchyard_scheduler::metrics::{ResourceTime, UsageLedger};
 use switchyard_scheduler::{Plan, Policy};
 
 use super::World;
+use crate::Op;
 use crate::accounting::Accounting;
 use crate::agent::Agent;
 use crate::attempts::{Attempts, PendingQueue};
@@ -242,7 +243,21 @@ impl World {
 
     /// The current metrics.
     pub fn figures(&self) -> Sample {
-        self.context.recorder.figures(self.now(), self.usage())
+        self.context.recorder.figures(self.now(), self.usage(), self.unaccepted().count() as u32)
+    }
+
+    /// The jobs that the login host keeps trying to submit. A healthy cluster accepts one within milliseconds, so only those
+    /// that have waited a second count.
+    pub fn unaccepted(&self) -> impl Iterator<Item = &JobSpec> {
+        self.unaccepted_at(self.now())
+    }
+
+    pub(super) fn unaccepted_at(&self, at: SimTime) -> impl Iterator<Item = &JobSpec> {
+        let submitted =
+            self.login().asked().filter_map(|op| if let Op::Submit(job) = op { Some(&**job) } else { None });
+        submitted.filter(move |job| {
+            at.since(job.submit).as_secs_f64() >= 1.0 && self.cluster_state().job(job.id).is_none()
+        })
     }
 
     /// The total number of GPUs (CPUs, on a cluster without GPUs).

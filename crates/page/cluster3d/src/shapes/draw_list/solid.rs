@@ -213,6 +213,16 @@ impl DrawList {
         self.block(&frame.moved(Vec3::Y * -thick / 2.0), size, 0.0, material);
     }
 
+    /// A bar without ends, which is cheaper to draw. One of its edges is on top, so that it catches the light.
+    pub(crate) fn tube(&mut self, a: Vec3, b: Vec3, thick: f32, material: MaterialId) {
+        let frame = Frame::towards(a, (b - a).normalize_or(Vec3::Y));
+        let rim =
+            [Vec3::X, Vec3::Y, Vec3::NEG_X, Vec3::NEG_Y, Vec3::X].map(|out| frame.point(out * 0.6 * thick));
+        for edge in rim.windows(2) {
+            self.face(&[edge[0], edge[1], edge[1] + b - a, edge[0] + b - a], a, material);
+        }
+    }
+
     /// Two crossed bars, which mark something as broken. They reach `x` and `y` from the frame's origin.
     pub(crate) fn cross(&mut self, frame: &Frame, (x, y): (f32, f32), thick: f32) {
         for side in [-1.0, 1.0] {
