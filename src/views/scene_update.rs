@@ -116,6 +116,16 @@ pub(super) fn update_scene(
     }
     scene_builder.awaited = panel.and_then(ScenePanel::awaited).cloned();
     (scene_builder.subject, scene_builder.staging) = (subject, staging);
+    // The marks would give a lab's answers away, and the other pictures have subjects of their own.
+    let marks_gap = !page.is_in_lesson()
+        && panel.is_none()
+        && staging.pane.is_none()
+        && !staging.has_queue_beside
+        && !staging.is_hero;
+    let gap = observed.situation.as_ref().and_then(|situation| situation.gap.as_ref()).filter(|_| marks_gap);
+    if scene_builder.gap.as_ref() != gap {
+        (scene_builder.gap, *settled) = (gap.cloned(), None);
+    }
     let source = Source {
         steps: world.steps(),
         now: world.now(),

@@ -174,10 +174,9 @@ test('an action, what came of it and a new leader are each announced once', FULL
     for (let round = 0; round < 40 && count(pattern) === 0; round += 1) await listen();
     await listen();
   };
-  const [answer, baseline, leader] = [/^Backfill is (now )?off/, /would have been/, /elected|new leader/];
+  const [answer, leader] = [/^Backfill is (now )?off|no job may pass/, /elected|new leader/];
   await activate(visited, 'switch', /Backfill/);
-  await listenFor(baseline);
-  assert.equal(count(baseline), 1, heard.join('\n'));
+  await listenFor(answer);
   const backfill = (await tree(visited)).find((node) => node.role === 'switch' && /Backfill/.test(node.name));
   assert.equal(backfill?.is.checked, 'false');
   await visited.page.keyboard.press('k');

@@ -101,17 +101,16 @@ test('every action shows its cost and can be undone', async (t) => {
     await visited.pauseAt(START);
     await visited.press('Backfill');
     await visited.runTo(START + 1);
-    await visited.untilCaption(/^Backfill is off, so jobs start strictly in order\./);
+    await visited.untilCaption(/no job may pass job \d+\. It needs/);
     const { pending } = await visited.runTo(END);
     assert.ok(pending > untouched.pending);
     const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
     assert.equal(baseline?.without.digest, untouched.digest);
-    await visited.untilCaption(/^By 00:\d\d, \d+ jobs were pending\. With backfill, only \d+ would have been\./);
     await visited.untilText(new RegExp(`Pending jobs: ${pending}, or ${untouched.pending} without your changes\n`), 'Metrics');
     await visited.untilText(/Total wait up [\d.]+ hours so far/, 'Metrics');
     await visited.press('Close the strip');
     await visited.press('Show the gap: Backfill off');
-    await visited.untilText(/Job \d+ gets \d+ node/, 'Scene chart');
+    await visited.untilText(/Job \d+ starts there by .+ \d+ idle GPUs/, 'Scene chart');
     await assertUndone(START);
   });
 

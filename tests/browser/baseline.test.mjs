@@ -89,7 +89,7 @@ test('a phone has the explanation, the switch and the difference', FULL, async (
   await visited.untilText(/Lit tiles are GPUs at work, colored by team\. Tap a node to look inside\./);
   await visited.press('Backfill');
   await compareAt(visited, 1800);
-  await visited.untilText(/jobs were pending\. With backfill, only \d+ would have been\./, 'What is happening');
+  await visited.untilText(/no job may pass job \d+\./, 'What is happening');
   await visited.untilText(/Pending jobs: \d+, or \d+ without your changes/, 'Metrics');
   await visited.press('Menu');
   await visited.press('Details');

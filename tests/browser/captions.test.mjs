@@ -89,13 +89,14 @@ test('objects explain themselves by key, hover and click; jobs that backfill wou
   await visited.page.mouse.move(...TIMER);
   await visited.until('the tag alone', ({ captions }) => captions.hover?.startsWith('Election timer') && captions.title.startsWith('Break this'));
   await visited.click(...TIMER);
-  await captioned(visited, /^Election timer Each message/);
+  await captioned(visited, /^Replica A /);
+  await visited.locate('Kill');
 
   await visited.key('b');
   await visited.runTo(1800);
-  await captioned(visited, /With backfill, only \d+ would have been\./);
+  await captioned(visited, /GPUs sit idle, because no job may pass job \d+\./);
   await visited.settle();
-  const state = await visited.until('the circles are explained', ({ captions }) => captions.labels.includes('With backfill, the circled jobs would have started by now'));
+  const state = await visited.until('the circles are explained', ({ captions }) => captions.labels.includes('With backfill, the circled jobs would start now'));
   assert.ok(state.captions.ringed.length > 0 && state.captions.ringed.length <= 3);
   assertNoErrors(visited);
 });

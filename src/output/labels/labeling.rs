@@ -6,7 +6,7 @@ use switchyard_cluster3d::camera::Projection;
 use switchyard_panels::{Overlay, ScreenLabel};
 use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
 use switchyard_view::layout::control::wire;
-use switchyard_view::layout::labels::{Label, partition_labels, pile_label};
+use switchyard_view::layout::labels::{Label, pile_label};
 use switchyard_view::layout::pick::Bounds;
 use switchyard_view::scene_notes::SceneNote;
 use switchyard_view::scene_state::{Role, SceneState};
@@ -88,16 +88,14 @@ impl Labeling<'_> {
         Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room, target })
     }
 
-    /// Says how many jobs are in the pile. That is part of the picture, so it comes and goes with the pile.
+    /// Says how many jobs are in the pile.
     pub(super) fn pile(&mut self) -> Placed {
-        let label = pile_label(self.scene).filter(|label| self.shows(label.at));
-        let label = label.and_then(|label| self.on_screen(&label));
-        self.overlay.names(label.as_slice(), self.scene.palette)
+        self.marks(Vec::from_iter(pile_label(self.scene)))
     }
 
-    /// Names the sides of a partition. Like the pile's label, these come and go with what they name.
-    pub(super) fn partition(&mut self) -> Placed {
-        let labels = partition_labels(self.scene).into_iter().filter(|label| self.shows(label.at));
+    /// Shows labels that are part of the picture, so that they come and go with what they name.
+    pub(super) fn marks(&mut self, labels: Vec<Label>) -> Placed {
+        let labels = labels.into_iter().filter(|label| self.shows(label.at));
         let labels: Vec<_> = labels.filter_map(|label| self.on_screen(&label)).collect();
         self.overlay.names(&labels, self.scene.palette)
     }

@@ -11,10 +11,10 @@ use bevy::prelude::*;
 use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::camera::{FreeRect, Projection};
-use switchyard_cluster3d::shapes::{CurrentScene, Flights, Hovered, Ringed, Sliding};
+use switchyard_cluster3d::shapes::{CurrentScene, Flights, Hovered, Sliding};
 use switchyard_lessons::lab::LabView;
 use switchyard_panels::{Overlay, hover_tag_ui};
-use switchyard_view::captions::{Focus, Note, Shot, inscribed_bounds, subject_bounds};
+use switchyard_view::captions::{Focus, Note, Shot, inscribed_bounds, subject_bounds, wire_bounds};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::inscriptions::inscriptions;
@@ -66,7 +66,7 @@ pub(super) fn plugin(app: &mut App) {
 fn draw(
     (mut contexts, split, hovered): (EguiContexts, Res<Split>, Res<Hovered>),
     (capture, time, simulation): (Option<Res<Capture>>, Res<Time<Real>>, Res<Simulation>),
-    (scene, flights, subjects, rings): (Res<CurrentScene>, Res<Flights>, Res<Subjects>, Res<Ringed>),
+    (scene, flights, subjects): (Res<CurrentScene>, Res<Flights>, Res<Subjects>),
     (projection, free, page, labs): (Res<Projection>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
     (mut drawn, mut hall, mut steady): (ResMut<Drawn>, HallOverlay, Local<Steady>),
@@ -81,7 +81,7 @@ fn draw(
     // A lab, a slide or a close-up refers to its labels, so it needs each one as soon as it applies.
     let is_scripted = labs.view().is_some() || page.has_slides();
     let plays = simulation.playback.is_playing() && !is_scripted && !captions.shown().topic.is_requested();
-    steady.begin(time.elapsed_secs(), (captions.shown().text(), *projection), plays);
+    steady.begin(time.elapsed_secs(), captions.shown(), *projection, plays);
     // The caption has the reason for a job that is marked in any other way.
     let wanted = (
         capture.as_ref().is_none_or(|capture| capture.has_captions()),
@@ -116,11 +116,16 @@ fn draw(
     };
     drawn.labels.extend(pile);
     if close_up.is_none() {
-        drawn.labels.extend(labeling.partition());
+        drawn.labels.extend(labeling.marks(labels::partition_labels(scene)));
+        if scene.scores.is_empty() {
+            drawn.labels.extend(labeling.marks(labels::circled_jobs(scene)));
+        }
         drawn.labels.extend(labeling.services());
     }
     labeling.protect(&subjects.0);
-    labeling.protect(&subject_bounds(scene, &Vec::from_iter(rings.0.iter().copied().map(Thing::Job))));
+    labeling.protect(&wire_bounds(scene));
+    labeling
+        .protect(&subject_bounds(scene, &Vec::from_iter(scene.circled().iter().copied().map(Thing::Job))));
     drawn.caption(&mut labeling, focus, if is_scripted { Priority::Required } else { Priority::Normal });
 
     let mut obstacles = Vec::new();
@@ -138,9 +143,6 @@ fn draw(
     } else if let Some(lab) = lab {
         drawn.lab(&mut labeling, lab, &flights, free.height() >= ROOMY && !is_on_replicas);
     } else {
-        if !is_on_replicas && scene.scores.is_empty() {
-            drawn.labels.extend(labeling.names(labels::circled_jobs(scene, &rings.0).as_slice()));
-        }
         // Slides, exports and a host's figures choose their own notes.
         let explains = page.options.captions()
             && !is_scripted
@@ -156,6 +158,9 @@ fn draw(
         }
         let has_room = (free.height() >= ROOMY || scene.staging.is_low) && page.details().is_none();
         drawn.labels.extend(labeling.names(&names(scene, is_calm && has_room, is_on_replicas)));
+        if explains && is_calm && has_room {
+            drawn.labels.extend(labeling.names(labels::wire_hint(scene).as_slice()));
+        }
     }
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag, (free, &obstacles));
@@ -168,6 +173,7 @@ fn state_notes(labeling: &Labeling<'_>, focus: &Focus, explains: bool) -> Vec<Sc
     let (scene, mut notes) = (labeling.scene, Vec::new());
     if explains && focus.notes.is_empty() {
         notes.extend(scene_notes::selected_job(scene));
+        notes.extend(scene_notes::idle_gpus(scene));
         notes.extend(focus.shows_gap.then(|| scene_notes::reserved_nodes(scene)).flatten());
     }
     notes.extend(
@@ -258,7 +264,7 @@ impl Drawn {
 
 fn publish(
     (captions, drawn, explanation): (Res<Captions>, Res<Drawn>, Res<Explanation>),
-    (rings, subjects, scene): (Res<Ringed>, Res<Subjects>, Res<CurrentScene>),
+    (subjects, scene): (Res<Subjects>, Res<CurrentScene>),
     mut extras: ResMut<StateExtras>,
 ) {
     let edges = |rect: &egui::Rect| [rect.left(), rect.top(), rect.right(), rect.bottom()];
@@ -283,7 +289,7 @@ fn publish(
             // Whether the caption points at something. Scripts may rely on the name.
             "dimmed": !caption.focus.subjects.is_empty() && !subjects.0.is_empty(),
             "hover": explanation.hover.as_ref().map(|tag| format!("{}: {}", tag.title, tag.about)),
-            "ringed": rings.0,
+            "ringed": scene.0.circled(),
             // Scripts from the time when captions floated over the scene still read these.
             "bubbles": drawn.band.iter().map(bubble).collect::<Vec<_>>(),
             "panels": [],

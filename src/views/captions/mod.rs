@@ -8,7 +8,7 @@ use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::camera::Orbit;
-use switchyard_cluster3d::shapes::{CurrentScene, Ringed, Selected};
+use switchyard_cluster3d::shapes::{CurrentScene, Selected};
 use switchyard_controls::intent::{FullPage, Tab};
 use switchyard_controls::location::Tool;
 use switchyard_lessons::lab::{Diagram, LabView};
@@ -19,13 +19,11 @@ use switchyard_view::captions::{
     Caption, CaptionSources, Focus, Narrator, Shot, Topic, Viewer, choose, headline, inside_node,
 };
 use switchyard_view::raft::bring_replicas_forward;
-use switchyard_view::scene_notes::circled_jobs;
 
 use self::explain::Explanation;
 pub(crate) use self::explain::TourMessage;
 use crate::app::{AppSystems, BeforeSimulate};
 use crate::driver::{LastRestart, Simulation, SpeedRequest};
-use crate::features::baseline::Baseline;
 use crate::features::hero::Hero;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
@@ -40,7 +38,7 @@ use crate::views::situation::EVERY;
 
 /// A longer gap between frames means the tab was hidden, so it doesn't count as reading time.
 const LONGEST_FRAME: f64 = 1.0;
-/// On a narrower or lower page, an action's strip starts closed, because it would take the queue's room.
+/// On a lower page, an action's strip starts closed, because it would take the queue's room.
 const STRIP_OPENS_FROM: f32 = 600.0;
 
 #[derive(Resource, Default)]
@@ -183,17 +181,12 @@ struct Features<'w> {
 }
 
 fn narrate(
-    (simulation, observed, scene, baseline): (
-        Res<Simulation>,
-        Res<Observed>,
-        Res<CurrentScene>,
-        Res<Baseline>,
-    ),
+    (simulation, observed, scene): (Res<Simulation>, Res<Observed>, Res<CurrentScene>),
     (page, shown, orbit): (Res<Page>, Res<CurrentPage>, Res<Orbit>),
     (window, browser): (Single<&Window>, Res<Browser>),
     Features { labs, presenter, scripting, following, explanation, last_restart }: Features,
     (time, mut last, mut seeking): (Res<Time<Real>>, Local<f64>, Local<seeking::Seeking>),
-    (mut captions, mut rings, mut redraw): (ResMut<Captions>, ResMut<Ringed>, ResMut<RedrawState>),
+    (mut captions, mut redraw): (ResMut<Captions>, ResMut<RedrawState>),
     (mut spoken, mut speed_requests): (MessageWriter<Announce>, MessageWriter<SpeedRequest>),
 ) {
     let now = time.elapsed_secs_f64();
@@ -203,9 +196,6 @@ fn narrate(
     let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
     let (world, playing, controls) =
         (simulation.world(), simulation.playback.is_playing(), page.options.controls);
-    let circled = baseline.choices().first().map(|view| circled_jobs(world, &scene.0, view));
-    let rings_changed = rings.set_if_neq(Ringed(circled.unwrap_or_default()));
-
     let captions = &mut *captions;
     let has_touch = window.width() < MIDDLE || browser.has_touch();
     let headline = match simulation.scene().filter(|scene| scene.covers_cluster()) {
@@ -281,8 +271,8 @@ fn narrate(
         bring_replicas_forward(world, &mut wanted.focus);
     }
     wanted.focus.shows_gap |= captions.strip == Some(true);
-    wanted.focus.hides_strip = page.details().is_some()
-        || !captions.strip.unwrap_or(window.size().min_element() >= STRIP_OPENS_FROM);
+    wanted.focus.hides_strip =
+        page.details().is_some() || !captions.strip.unwrap_or(window.height() >= STRIP_OPENS_FROM);
 
     let before = captions.shown().clone();
     let interrupts = std::mem::take(&mut captions.is_interrupted);
@@ -312,7 +302,7 @@ fn narrate(
     {
         spoken.write(Announce(announce::Topic::Caption, caption.text()));
     }
-    if (*caption != before || rings_changed) && !observed.is_changed() {
+    if *caption != before && !observed.is_changed() {
         redraw.wake();
     }
 }

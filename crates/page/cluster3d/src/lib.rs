@@ -7,6 +7,7 @@
 #![allow(clippy::needless_pass_by_value, reason = "Bevy passes a system its parameters by value")]
 
 pub mod colors;
+pub mod gap;
 mod glow;
 pub mod job_colors;
 pub mod layout;

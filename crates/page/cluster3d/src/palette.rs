@@ -24,7 +24,7 @@ macro_rules! materials {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum MaterialId {
             $($(#[$doc])* $name,)*
-            /// A working GPU, by the number of its job's color. Nothing else has this finish.
+            /// A working GPU, by the number of its job's color. Only working GPUs have this finish.
             Run(u8),
             /// A pending job, or a heat sink.
             Block(u8),
@@ -34,6 +34,8 @@ macro_rules! materials {
             Dimmed(u8),
             /// A pending job, while another job has the spotlight.
             DimmedBlock(u8),
+            /// A working GPU, while the idle ones are the subject.
+            Faded(u8),
             Term(u8),
         }
 
@@ -54,7 +56,8 @@ macro_rules! materials {
                     Self::Mark(color) => of_job(2, color),
                     Self::Dimmed(color) => of_job(3, color),
                     Self::DimmedBlock(color) => of_job(4, color),
-                    Self::Term(term) => of_job(5, term),
+                    Self::Faded(color) => of_job(5, color),
+                    Self::Term(term) => of_job(6, term),
                 }
             }
         }
@@ -85,6 +88,9 @@ materials! {
     GpuIdle: Metal, 0x3A_4458, 0x46_5168;
     GpuDead: Metal, 0x14_181F, 0x17_1C25;
     IdleOutline: Flat, 0x4A_556A, 0x56_6178;
+    /// The stripes on a GPU that backfill could use, and their background. They have the blue of what would have been.
+    IdleStripe: Flat, 0x9C_CDFF, 0x9C_CDFF;
+    IdleGround: Flat, 0x16_4A8C, 0x16_4A8C;
     NvSwitch: Metal, 0xB6_C2D8, 0xB6_C2D8;
     Copper: Metal, 0xC9_8554, 0xC9_8554;
     /// A model replica.
@@ -128,7 +134,7 @@ materials! {
     PodFloor: Flat, 0x33_415E, 0x7C_889E;
 }
 
-pub(crate) const MATERIAL_COUNT: usize = PLAIN.len() + 5 * ACCOUNTS + TERMS;
+pub(crate) const MATERIAL_COUNT: usize = PLAIN.len() + 6 * ACCOUNTS + TERMS;
 
 impl MaterialId {
     pub(crate) fn of_term(term: u64) -> Self {
@@ -185,6 +191,7 @@ pub(crate) fn table(
         .chain(jobs)
         .chain(dimmed)
         .chain(dimmed_blocks)
+        .chain(job_colors.map(|color| (Finish::Tile, 0.5 * color.lerp(Vec3::splat(0.5), 0.2))))
         .chain(TERM_COLORS.map(|color| (Finish::Flat, rgb(color))))
 }
 

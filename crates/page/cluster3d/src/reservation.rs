@@ -8,7 +8,7 @@ pub fn latest_end(job: &JobRecord) -> SimTime {
     job.started_at + job.spec.limit
 }
 
-fn is_in_service(world: &World, node: NodeId) -> bool {
+pub(crate) fn is_in_service(world: &World, node: NodeId) -> bool {
     world.agents()[node.index()].is_up()
         && world
             .cluster_state()
@@ -27,7 +27,7 @@ pub fn jobs_on(world: &World, node: NodeId) -> Vec<(&JobRecord, Resources)> {
 }
 
 /// When each part of a job could have a place on `node`, earliest first.
-pub fn places(world: &World, node: NodeId, shape: &Shape) -> Vec<SimTime> {
+fn places(world: &World, node: NodeId, shape: &Shape) -> Vec<SimTime> {
     let Some(capacity) =
         world.fleet().node(node).filter(|_| is_in_service(world, node)).map(|node| node.capacity)
     else {

@@ -13,6 +13,7 @@ use switchyard_controls::intent::Palette;
 use switchyard_model::{GpuFault, JobId, Names, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Endpoint, Stall};
 
+use crate::gap::Gap;
 use crate::layout::pose::Pose;
 use crate::scene_hardware::HardwareState;
 use crate::staging::{Formation, Staging};
@@ -55,7 +56,7 @@ pub struct SceneState {
     pub gpus_per_node: Option<u32>,
     /// Whether Kubernetes runs the cluster.
     pub is_kubernetes: bool,
-    /// Which hosts can talk to each other. It has no sides while an incident hides its faults.
+    /// Which hosts can talk to each other.
     pub network: Network,
     /// Racks whose leaf switch doesn't work.
     pub dead_leaves: Vec<RackId>,
@@ -73,6 +74,8 @@ pub struct SceneState {
     /// The first of the jobs that the login host keeps trying to submit, and the number of all of them.
     pub unsubmitted: Vec<Waiting>,
     pub unsubmitted_count: usize,
+    /// What backfill would do or has just done, if the scene marks that.
+    pub gap: Option<Gap>,
     /// The reservation of the first job in the queue, if any.
     pub kept: Option<HeadReservation>,
     /// Total number of pending jobs, including those not in `queue`.
@@ -101,6 +104,21 @@ impl SceneState {
         let hosts = self.racks.iter().flat_map(|rack| rack.nodes.iter().map(|node| node.apart));
         let mut sides = hosts.chain(self.replicas.iter().map(|replica| replica.apart));
         sides.any(|is_apart| is_apart)
+    }
+
+    /// The pending jobs that backfill would start.
+    pub fn circled(&self) -> &[JobId] {
+        self.gap.as_ref().map_or(&[], Gap::circled)
+    }
+
+    /// The jobs that backfill has just started. They share the spotlight.
+    pub fn backfilled(&self) -> &[JobId] {
+        self.gap.as_ref().filter(|_| self.staging.spotlight.is_some()).map_or(&[], Gap::started)
+    }
+
+    /// Whether the idle GPUs are the subject, so that the working ones step back.
+    pub fn fades_work(&self) -> bool {
+        self.staging.shows_gap && self.gap.as_ref().is_some_and(|gap| !gap.is_filled && !gap.idle.is_empty())
     }
 
     pub fn lease(&self, node: NodeId) -> Option<&Lease> {
@@ -250,6 +268,8 @@ pub struct Slot {
     pub reserved: Option<u8>,
     /// The GPU's fault, or the first fault if the slot represents several GPUs. `None` while the node is down.
     pub fault: Option<GpuFault>,
+    /// Whether it is marked as idle, because backfill is off.
+    pub is_wasted: bool,
 }
 
 /// A job that runs on a slot.

@@ -1,7 +1,6 @@
-//! The strip below the scene that explains backfill: the nodes that the first pending job waits for, over time.
+//! The strip below the scene that explains backfill: the nodes that the first pending job waits for, and the jobs that fit on idle GPUs.
 //!
-//! When a job enters the gap, the clock slows down and the other jobs dim. With backfill off, there is no strip for a job that
-//! can only use certain nodes.
+//! When a job enters the gap, the clock slows down and the other jobs dim.
 
 use egui::{Sense, Ui};
 use switchyard_controls::intent::Intent;
@@ -15,7 +14,7 @@ use crate::html::{Element, group, painting};
 use crate::icons::Icon;
 use crate::page::PageView;
 
-const NO_GAP: &str = "The scheduler isn't holding nodes for any job, so there is no gap to fill.";
+const NO_GAP: &str = "No job is waiting for others to end, so there is no gap to fill.";
 
 pub(crate) fn gap(ui: &Ui, view: &PageView, can_close: bool) -> Element {
     let chart = painting(ui, "strip chart", |painting, rect| {

@@ -4,12 +4,13 @@
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_actions::testing::{job, pass, world};
+use switchyard_cluster3d::gap::Gap;
 use switchyard_controls::intent::Intent;
 use switchyard_controls::resolve::resolve;
 use switchyard_model::NodeId;
 use switchyard_sim::{Command, Scenario, World};
 
-use crate::backfill_gap::{BackfillGap, BarKind, Gap};
+use crate::backfill_gap::BackfillGap;
 use crate::captions::{Caption, story};
 use crate::log_conflict::LogConflict;
 use crate::metrics::MetricsView;
@@ -123,10 +124,7 @@ fn gap(has_backfill: bool) -> BackfillGap {
 }
 
 #[test]
-fn a_reservation_on_eight_nodes_has_three_rows_and_keeps_the_job_in_the_gap() {
-    let rows = |gap: &BackfillGap| -> Vec<_> {
-        gap.rows.iter().map(|row| (row.nodes, row.bar.as_ref().map(|bar| bar.kind))).collect()
-    };
+fn the_job_that_would_fit_is_the_one_that_backfill_starts() {
     let (on, off) = (gap(true), gap(false));
     insta::assert_snapshot!(off.description(), @"8 nodes: Jobs there may run for another 1 h 59 min. Job 7 starts there by 02:01. 16 idle GPUs on 2 nodes. Job 8 would fit: 8 GPUs for up to 30 min.");
     insta::assert_snapshot!(on.description(), @"8 nodes: Jobs there may run for another 1 h 59 min. Job 7 starts there by 02:01. 8 idle GPUs on 1 node. Job 8 skipped ahead: 8 GPUs for up to 30 min.");
@@ -134,7 +132,7 @@ fn a_reservation_on_eight_nodes_has_three_rows_and_keeps_the_job_in_the_gap() {
 }
 
 #[test]
-fn a_job_that_skips_the_queue_beside_the_reservation_gets_a_row_of_its_own() {
+fn a_job_that_skips_the_queue_beside_the_reservation_reaches_past_it() {
     // Job 2 waits for three of the four nodes, so job 3 can have the fourth for as long as it likes.
     let mut world =
         world(4, vec![job(1, "a", 0, 1_200, 3), job(2, "a", 30, 600, 3), job(3, "b", 40, 9_000, 1)], 20);

@@ -1,18 +1,13 @@
 //! The notes that point into the scene, besides those of the caption: the selected job, the reservation, and the faults.
 
-use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted_are, listed};
 use switchyard_model::{JobId, SharedSort};
-use switchyard_sim::{Command, StallCause, World};
+use switchyard_sim::StallCause;
 
 use crate::captions::{Anchor, Note, Tone};
 use crate::layout::hardware_labels::Callout;
-use crate::layout::lane::lane_blocks;
 use crate::scene_state::{Health, Node, SceneState};
-
-/// More circles than this would run into each other.
-const MOST_CIRCLED: usize = 3;
 
 /// What a note may cover, rather than be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,7 +69,8 @@ pub fn selected_job(scene: &SceneState) -> Option<SceneNote> {
 /// Explains the outlines of the nodes that the first job is waiting for.
 pub fn reserved_nodes(scene: &SceneState) -> Option<SceneNote> {
     // Without backfill, there is no reservation in the plan, but the nodes still wait for the first job.
-    let job = scene.kept.as_ref().map(|kept| kept.job).or(scene.queue.first().map(|first| first.job))?;
+    let job = scene.gap.as_ref().map(|gap| gap.reservation.job).or(scene.kept.as_ref().map(|kept| kept.job));
+    let job = job.or(scene.queue.first().map(|first| first.job))?;
     let job = scene.names.job_phrase(job);
     let is_reserved = |node: &Node| node.kept_for().is_some();
     let (_, at) = find(scene, &is_reserved)?;
@@ -84,18 +80,17 @@ pub fn reserved_nodes(scene: &SceneState) -> Option<SceneNote> {
     Some(SceneNote::new(note, Priority::Optional))
 }
 
-/// The first few jobs that backfill would have started, if turning it off was the last change. `baseline` leaves out that change.
-pub fn circled_jobs(world: &World, scene: &SceneState, baseline: &BaselineView) -> Vec<JobId> {
-    let is_off = world.interventions().last().is_some_and(|last| last.command == Command::SetBackfill(false));
-    if !is_off || baseline.swapped {
-        return Vec::new();
-    }
-    // The first job has nothing to skip.
-    let behind = lane_blocks(scene).into_iter().skip(1).map(|block| block.job);
-    behind
-        .filter(|job| baseline.started_there.iter().any(|(other, _)| other == job))
-        .take(MOST_CIRCLED)
-        .collect()
+/// Explains the stripes of the GPUs that sit idle without backfill.
+pub fn idle_gpus(scene: &SceneState) -> Option<SceneNote> {
+    let nodes = scene.racks.iter().flat_map(|rack| &rack.nodes);
+    let idle =
+        |node: &Node| Some(Thing::Slot(node.id, node.slots.iter().position(|slot| slot.is_wasted)? as u8));
+    let (_, highest) = find(scene, &|node| idle(node).is_some())?;
+    // A narrow scene has no room to spare, and the strip explains the stripes too.
+    let priority = if scene.staging.is_narrow { Priority::Optional } else { Priority::Normal };
+    let text = format!("Blue stripes: idle {}s", if scene.has_gpus { "GPU" } else { "CPU" });
+    let note = Note::at(idle(scene.node(highest.node()?)?)?, Tone::Info, text);
+    Some(SceneNote::new(Note { group: nodes.filter_map(idle).collect(), ..note }, priority))
 }
 
 /// One note for all jobs that wait for a silent node.

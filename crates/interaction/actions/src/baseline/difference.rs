@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
 use switchyard_sim::operations::Tally;
-use switchyard_sim::{JobState, Sample, World};
+use switchyard_sim::{Sample, World};
 
 use super::Load;
 use super::waits::{Wait, submissions, waits};
@@ -16,8 +16,6 @@ const POINTS: usize = 200;
 const LEAD_IN: SimDuration = SimDuration::from_secs(600);
 /// Smaller gains come from message and election jitter rather than from a different schedule.
 const LEAST_GAIN: SimDuration = SimDuration::from_secs(30);
-/// Maximum number of jobs listed, which is more than the scene's queue shows.
-const JOBS_NAMED: usize = 200;
 
 /// At first, a change moves the queue either way, so the runs are only contrasted this long after it.
 pub const SETTLING: SimDuration = SimDuration::from_secs(300);
@@ -33,30 +31,20 @@ pub struct Difference {
     pub jobs: u32,
     pub with: Course,
     pub without: Course,
-    pub contrast: Option<Contrast>,
+    /// The first whole minute at which the queues clearly differed, once the last action had settled.
+    pub differed_at: Option<SimTime>,
 }
 
-/// The first whole minute at which the queues clearly differed, once the last action had settled. It stays the same
-/// until the run is so long that its samples are thinned.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Contrast {
-    pub at: SimTime,
-    /// The pending jobs in each run.
-    pub with: u32,
-    pub without: u32,
-}
-
-impl Contrast {
-    fn of(with: &World, without: &World) -> Option<Self> {
-        let settled = with.interventions().last()?.at + SETTLING;
-        let pairs = with.samples().iter().zip(without.samples());
-        let mut minutes = pairs
-            .filter(|(one, other)| {
-                one.at == other.at && one.at >= settled && one.at.as_micros() % 60_000_000 == 0
-            })
-            .map(|(one, other)| Contrast { at: one.at, with: one.pending, without: other.pending });
-        minutes.find(|one| one.with.abs_diff(one.without) >= one.with.max(one.without).div_ceil(2).max(3))
-    }
+fn differed_at(with: &World, without: &World) -> Option<SimTime> {
+    let settled = with.interventions().last()?.at + SETTLING;
+    let pairs = with.samples().iter().zip(without.samples());
+    let minutes = pairs.filter(|(one, other)| {
+        one.at == other.at && one.at >= settled && one.at.as_micros() % 60_000_000 == 0
+    });
+    let mut queues = minutes.map(|(one, other)| (one.at, one.queued(), other.queued()));
+    queues
+        .find(|&(_, one, other)| one.abs_diff(other) >= one.max(other).div_ceil(2).max(3))
+        .map(|(at, ..)| at)
 }
 
 /// The metrics of one of the two runs.
@@ -73,8 +61,6 @@ pub struct Course {
     pub gainers: u32,
     /// The job that saved the most wait time, and how much it saved.
     pub best_gain: Option<(JobId, SimDuration)>,
-    /// The first few jobs that started in this run but are still pending in the other, with their start times.
-    pub started: Vec<(JobId, SimTime)>,
     /// Number of jobs that the other run rejected or never received. Wait times exclude them.
     pub own_jobs: u32,
     /// Jobs that have failed in the whole run.
@@ -113,7 +99,7 @@ impl Difference {
             jobs,
             with: with.course(&without, jobs),
             without: without.course(&with, jobs),
-            contrast: Contrast::of(with.world, without.world),
+            differed_at: differed_at(with.world, without.world),
         }
     }
 
@@ -198,10 +184,6 @@ impl<'a> Side<'a> {
         let busy =
             || samples().filter(|sample| sample.at > self.since).map(|sample| sample.busy).chain([now.busy]);
         let mean_busy = busy().map(f64::from).sum::<f64>() / busy().count() as f64;
-        let started = other.world.pending_queue().iter().filter_map(|job| {
-            let record = world.cluster_state().job(job)?;
-            (record.attempt > 0 && record.state != JobState::Pending).then_some((job, record.started_at))
-        });
         Course {
             waiting: self.waits.iter().filter(|wait| wait.lasts_at(now.at)).count() as u32,
             running: now.running,
@@ -209,7 +191,6 @@ impl<'a> Side<'a> {
             mean_wait: SimDuration::from_micros(now.waited.as_micros() / u64::from(jobs.max(1))),
             gainers: gains.clone().count() as u32,
             best_gain: gains.max_by_key(|(_, gain)| *gain),
-            started: started.take(JOBS_NAMED).collect(),
             own_jobs: self.own_jobs,
             failed: world.ledger().jobs.failed,
             scheduler: crate::kubernetes::scheduler_name(&world.policy()).to_owned(),

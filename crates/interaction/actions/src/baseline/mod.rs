@@ -13,7 +13,7 @@ mod tally;
 mod view;
 mod waits;
 
-pub use difference::{Contrast, Course, Difference, Point, SETTLING};
+pub use difference::{Course, Difference, Point, SETTLING};
 pub use load::Load;
 pub use reference::Reference;
 pub use replayer::{Effect, Replayer, Reply, Request};

@@ -3,7 +3,7 @@
 
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
-use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
+use switchyard_model::{NodeId, ReplicaId, SimTime};
 use switchyard_sim::Command;
 
 use super::*;
@@ -40,7 +40,6 @@ fn waits_count_from_the_action_and_include_pending_jobs() {
     assert_eq!(seen.courses().map(|course| course.mean_wait.as_micros() / 1_000_000), [510, 270]);
     insta::assert_snapshot!(seen.sentence, @"Without backfill, 2 jobs are pending instead of 1. On average, 8 GPUs sat idle instead of 1, and the mean wait since the change is 9 min instead of 5 min.");
     insta::assert_snapshot!(seen.winners, @"So far, job 3 waited 8 min longer, and no job waited less.");
-    assert_eq!(seen.started_there.iter().map(|(job, _)| *job).collect::<Vec<_>>(), [JobId(3)]);
     let swapped = view(&mut replayer, &shown, true);
     assert_eq!(
         (swapped.courses().map(|course| course.waiting), &*swapped.label),

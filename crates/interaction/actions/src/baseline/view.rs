@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
-use switchyard_model::{Fleet, JobId, Names, Price, SimDuration, SimTime};
+use switchyard_model::{Fleet, Names, Price, SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, Order};
 
 use super::{Course, Difference};
@@ -39,8 +39,6 @@ pub struct BaselineView {
     pub sentence: String,
     /// Whether the mean waits are a minute or more apart.
     pub telling: bool,
-    /// Jobs that are pending in the scene but have started in the other run, with their start times.
-    pub started_there: Vec<(JobId, SimTime)>,
     pub difference: Arc<Difference>,
 }
 
@@ -139,7 +137,6 @@ impl BaselineView {
         BaselineView {
             winners: winners(shown, other, job_names),
             telling: shown.mean_wait.as_micros().abs_diff(other.mean_wait.as_micros()) >= 60_000_000,
-            started_there: other.started.clone(),
             since: difference.since,
             label,
             swapped,

@@ -3,7 +3,7 @@
 use glam::{Vec3, vec2, vec3};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, grouped, ordinal};
-use switchyard_model::{JobId, NodeId};
+use switchyard_model::NodeId;
 use switchyard_sim::StallCause;
 
 use super::control::TIMER;
@@ -17,6 +17,7 @@ use super::nvl72;
 use super::pick::Bounds;
 use super::racks::{FloorPlan, PlacedRack, Showing, full_racks, placed_racks};
 use super::services::service_bounds;
+use super::wires::{is_on_floor, main_line};
 use crate::scene_state::{Health, Node, Rack, SceneState, Service, ServiceKind, ServiceState};
 use crate::staging::Staging;
 use crate::words::score_text;
@@ -74,6 +75,8 @@ pub enum LabelKind {
     Bracket,
     /// What the circles around pending jobs mean.
     Circled,
+    /// The number of a circled job.
+    Number,
     /// Name of a node that is not up, beside its tray.
     Trouble(Health),
     /// Written on a component or a node's face.
@@ -115,15 +118,36 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
 pub fn partition_labels(scene: &SceneState) -> Vec<Label> {
     let mut out = control_labels::sides_on_floor(scene);
     out.extend(unsubmitted_blocks(scene).last().map(|last| {
-        let above =
-            Lane::of(scene).pose(Lane::of(scene).end() - 0.3).at.with_y(last.pose.at.y.max(0.3) + 0.2);
+        let lane = Lane::of(scene);
+        let above = lane.pose(lane.length + 0.15).at.with_y(last.pose.at.y.max(0.3) + 0.17);
         Label::new(
             above,
             format!("{} can't be submitted", counted(scene.unsubmitted_count as u64, "job")),
             LabelKind::Blocked,
         )
     }));
+    if !out.is_empty() {
+        out.extend(terminal_name(scene));
+    }
     out
+}
+
+fn terminal_name(scene: &SceneState) -> Option<Label> {
+    let Bounds { pose, size } = Lane::of(scene).terminal()?;
+    let below = pose.world(vec3(0.0, -0.1 - 0.4 * clearance(scene), size.z / 2.0));
+    Some(Label::new(below, "Users submit here", LabelKind::Services))
+}
+
+/// Invites a newcomer to cut a wire. It goes below the right end of the main line, or below the replicas where that has no room.
+pub fn wire_hint(scene: &SceneState) -> Option<Label> {
+    let last = scene.replicas.last().filter(|_| is_on_floor(scene) && !scene.network.is_split())?.pose;
+    let at = match Hall::of(scene.racks.len()) {
+        Some(_) => last.world(Vec3::X * 2.4).with_z(main_line(scene) + 0.5),
+        None if FloorPlan::of(scene).is_tiered() => last.world(vec3(-0.2, -0.25, 0.6)),
+        None if scene.staging.is_narrow || scene.staging.is_low => return None,
+        None => last.world(Vec3::X * 1.3).with_z(main_line(scene) + 0.5),
+    };
+    Some(Label::new(at, "Cut any wire", LabelKind::Part))
 }
 
 /// NVL72 racks are unfamiliar, so they keep their labels unless the camera is on the control plane.
@@ -151,17 +175,23 @@ pub fn state_callouts(scene: &SceneState, is_visible: &dyn Fn(Vec3) -> bool) -> 
     job.into_iter().chain(control_labels::next_lease(scene)).collect()
 }
 
-/// Says below the circled jobs what their circles mean.
-pub fn circled_jobs(scene: &SceneState, jobs: &[JobId]) -> Option<Label> {
-    let mut blocks = lane_blocks(scene);
-    blocks.retain(|block| jobs.contains(&block.job));
-    // The circles come and go, so the label has one place and one wording.
-    let middle = blocks.first().map(|_| Lane::of(scene).length / 2.0)?;
-    Some(Label::new(
-        below_lane(scene, middle),
-        "With backfill, the circled jobs would have started by now",
-        LabelKind::Circled,
-    ))
+/// The number of each circled job above it, and below them what their circles mean.
+pub fn circled_jobs(scene: &SceneState) -> Vec<Label> {
+    let number = |block: &Block| {
+        Label::new(
+            block.pose.world(Vec3::Y * block.size.y - Vec3::Z * block.size.z / 2.0),
+            scene.names.job(block.job),
+            LabelKind::Number,
+        )
+    };
+    let mut labels: Vec<Label> =
+        lane_blocks(scene).iter().filter(|block| block.is_circled).map(number).collect();
+    if !labels.is_empty() {
+        // The circles come and go, so the sentence has one place and one wording.
+        let at = below_lane(scene, Lane::of(scene).length / 2.0);
+        labels.push(Label::new(at, "With backfill, the circled jobs would start now", LabelKind::Circled));
+    }
+    labels
 }
 
 fn below_lane(scene: &SceneState, along: f32) -> Vec3 {
@@ -173,7 +203,7 @@ pub(super) fn room_below_queue(scene: &SceneState) -> Option<Vec3> {
     let Staging { has_score_room, has_large_queue, .. } = scene.staging;
     let depth =
         if has_score_room && !FloorPlan::of(scene).is_tiered() { 0.3 + clearance(scene) } else { 0.0 };
-    (has_score_room || has_large_queue)
+    (has_score_room || has_large_queue || scene.staging.shows_gap)
         .then(|| below_lane(scene, Lane::of(scene).length / 2.0) - Vec3::Y * depth)
 }
 
@@ -233,10 +263,7 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
         let lane = Lane::of(scene);
         let name = if scene.staging.is_narrow { "Job queue" } else { "Job queue (height: time limit)" };
         out.push(Label::new(below_lane(scene, lane.length * 0.45), name, LabelKind::Part));
-        out.extend(lane.terminal().filter(|_| scene.unsubmitted.is_empty()).map(|terminal| {
-            let below = terminal.pose.world(vec3(0.0, -0.1 - 0.4 * clearance(scene), terminal.size.z / 2.0));
-            Label::new(below, "Users submit here", LabelKind::Services)
-        }));
+        out.extend(terminal_name(scene));
         out.extend((!plan.is_tiered()).then(|| {
             Label::new(
                 lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),

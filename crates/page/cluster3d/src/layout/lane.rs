@@ -94,7 +94,7 @@ impl Lane {
             None if scene.staging.has_large_queue => {
                 Lane { radius: 40.0, ..straight(Vec3::Z * if has_replicas { 5.0 } else { 2.4 }, 1.2) }
             }
-            None => Lane { radius: 15.0, ..straight(Vec3::Z * if has_replicas { 4.4 } else { 1.2 }, 1.0) },
+            None => Lane { radius: 15.0, ..straight(Vec3::Z * if has_replicas { 4.0 } else { 1.2 }, 1.0) },
         }
     }
 
@@ -133,6 +133,8 @@ pub struct Block {
     pub color: u8,
     /// Whether another job has the spotlight.
     pub is_dimmed: bool,
+    /// Whether backfill would start it.
+    pub is_circled: bool,
     /// The distance from the front of the queue to its middle.
     pub along: f32,
     pub pose: Pose,
@@ -180,6 +182,7 @@ impl Block {
             is_dimmed: scene.staging.spotlight.is_some_and(|lit| lit != job.job)
                 && scene.kept.as_ref().is_none_or(|kept| kept.job != job.job)
                 || scene.staging.selected_job.is_some_and(|selected| selected != job.job),
+            is_circled: scene.circled().contains(&job.job),
             along,
             pose: lane.pose(along),
             size,

@@ -179,15 +179,3 @@ fn without_replicas_storage_keeps_off_the_queue() {
             > lane::Lane::of(&scene).signal().pose.at.x + 0.5
     );
 }
-
-#[test]
-fn the_line_between_replicas_goes_around_one_that_is_cut_off() {
-    let mut world = world(4, Vec::new(), 30);
-    let side = [switchyard_sim::Endpoint::Replica(switchyard_model::ReplicaId(1))];
-    world.apply(switchyard_sim::Command::Partition(side.into())).unwrap();
-    let scene = SceneBuilder::for_world(&world).scene(&world, false);
-    let (links, walls) = (super::control::links(&scene), super::cut::walls(&scene));
-    let [a, c] = [0, 2].map(|index| scene.replicas[index].pose.at.x);
-    assert!(links.iter().any(|[from, to]| from.x <= a && to.x >= c));
-    assert!(links.iter().all(|[from, to]| super::cut::crossing(&walls, *from, *to).is_none()));
-}

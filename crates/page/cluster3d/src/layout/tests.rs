@@ -10,10 +10,12 @@ use switchyard_model::{FleetSpec, JobId, NodeId, ReplicaId};
 use switchyard_sim::{Endpoint, World};
 
 use super::control::{cell_middle, line_up};
-use super::paths::Way;
+use super::paths::Route;
 use super::projection::Projection;
+use super::wires::Wiring;
 use super::{cut, home, inscriptions, lane, legacy_camera, parts, pick, racks};
 use crate::scene_builder::SceneBuilder;
+use crate::scene_state::{Kind, Message, Tint};
 use crate::scene_state::{Passes, SceneState, Waiting};
 use crate::staging::Formation;
 use crate::staging::Shot;
@@ -72,8 +74,9 @@ fn in_a_partition_the_cells_of_each_side_line_up() {
         .collect();
     assert_eq!(xs, [xs[0], xs[1], xs[0], xs[1], xs[0]]);
     let crosses = |from, to| {
-        let way =
-            Way::of_message(&scene, Endpoint::Replica(ReplicaId(from)), Endpoint::Replica(ReplicaId(to)))?;
+        let [from, to] = [from, to].map(|id| Endpoint::Replica(ReplicaId(id)));
+        let message = Message { kind: Kind::Heartbeat, tint: Tint::Plain, from, to, progress: 0.0 };
+        let way = Route::of(&scene, &Wiring::of(&scene), &message)?;
         Some(cut::crossing(&cut::walls(&scene), way.at(0.0), way.at(1.0)).is_some())
     };
     assert_eq!([crosses(0, 1), crosses(0, 2), crosses(0, 9)], [Some(true), Some(false), None]);

@@ -6,6 +6,7 @@ mod hardware;
 mod parted;
 mod pulses;
 mod queue;
+mod slots;
 mod traffic;
 
 use std::sync::Arc;
@@ -13,10 +14,8 @@ use std::sync::Arc;
 use footprint::{footprint, slots_of};
 pub use hardware::Subject;
 use parted::{are_partitioned, passes, reference};
-use switchyard_actions::accounts::{Accounts, INFERENCE};
-use switchyard_actions::kubernetes::held_on;
+use switchyard_actions::accounts::Accounts;
 use switchyard_actions::operations::Failure;
-use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, SLOTS_PER_NODE};
 use switchyard_actions::wires::Network;
 use switchyard_actions::words::{rack_name, start_time};
@@ -25,14 +24,15 @@ use switchyard_model::{Job, JobId, NodeId, Rack as FleetRack, SharedSort};
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Stall, World};
 
+use crate::gap::Gap;
 use crate::glow::Glow;
 use crate::job_colors::JobColors;
 use crate::layout::control::line_up;
 use crate::queries::has_new_term;
 use crate::reservation::first_reservation;
 use crate::scene_state::{
-    Animation, Feed, HeadReservation, Health, Kind, LOADING_STEPS, Message, Node, Phase, Rack, Run,
-    SceneState, ServiceState, Signal, Slot, Tint,
+    Animation, Feed, HeadReservation, Health, Kind, Message, Node, Phase, Rack, Run, SceneState,
+    ServiceState, Signal, Slot, Tint,
 };
 use crate::services::services;
 use crate::staging::Staging;
@@ -52,6 +52,8 @@ pub struct SceneBuilder {
     pub staging: Staging,
     /// The nodes to mark instead of the scheduler's reservation.
     pub awaited: Option<Reservation>,
+    /// What backfill would do or has just done.
+    pub gap: Option<Gap>,
     stalls: Vec<Stall>,
     job_colors: JobColors,
     traffic: traffic::TrafficCache,
@@ -113,7 +115,9 @@ impl SceneBuilder {
         animations.extend(sent.into_iter().filter(|_| !messages).map(Animation::Sent));
         let (staging, first_index) = (self.staging, control::first_index(world, self.staging));
         self.stalls = world.stalls().collect();
-        let awaited = self.awaited.clone().or_else(|| staging.shows_gap.then(|| first_reservation(world))?);
+        let of_gap =
+            || self.gap.as_ref().map(|gap| gap.reservation.clone()).or_else(|| first_reservation(world));
+        let awaited = self.awaited.clone().or_else(|| staging.shows_gap.then(of_gap)?);
         let mut services = services(world);
         if staging.chain.is_some()
             || !staging.shows_services && services.iter().all(|service| service.state == ServiceState::Up)
@@ -151,6 +155,7 @@ impl SceneBuilder {
             queue: self.queue(world),
             unsubmitted: self.unsubmitted(world),
             unsubmitted_count: world.unaccepted().count(),
+            gap: self.gap.clone(),
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
                 from: start_time(world.names(), kept.at, world.now()),
@@ -162,7 +167,7 @@ impl SceneBuilder {
             animations,
         };
         line_up(&mut scene);
-        self.pin_job(world, &mut scene);
+        self.pin_jobs(world, &mut scene);
         scene.scores = queue::scores(world, &scene.queue);
         for run in scene.hardware.instances.iter_mut().filter_map(|instance| instance.run.as_mut()) {
             if self.stalls.iter().any(|stall| stall.job == run.job) {
@@ -222,6 +227,7 @@ impl SceneBuilder {
                     .iter()
                     .map(|id| {
                         let mut slots = self.slots(world, *id, &mut last);
+                        self.mark_idle(*id, &mut slots);
                         let kept = head.filter(|(reserved, ..)| reserved.nodes.contains(id));
                         let reserved = kept.and_then(|(_, color, count)| reserve(&mut slots, color, count));
                         let apart = apart(Endpoint::Node(*id));
@@ -232,67 +238,6 @@ impl SceneBuilder {
                 traffic: glow,
             })
             .collect()
-    }
-
-    /// A node's slots. `last` caches the previous node's job, since large jobs span adjacent nodes.
-    fn slots(&self, world: &World, id: NodeId, last: &mut Option<Run>) -> Vec<Slot> {
-        let Some(node) = world.fleet().node(id) else { return Vec::new() };
-        let gpus = node.capacity.gpus > 0;
-        let map = Slots::of(world, id);
-        let mut slots = vec![Slot::default(); map.count()];
-        let Some(agent) = world.agents().get(id.index()) else { return slots };
-        let shown = slots.len();
-        let place = |unit: u32| usize::from(map.of_unit(unit));
-        for (unit, fault) in agent.gpus().iter() {
-            if let Some(slot) = slots.get_mut(place(unit)) {
-                slot.fault = slot.fault.or(Some(fault));
-            }
-        }
-        let mut next_cpu = 0;
-        for part in agent.running() {
-            let known = last.filter(|run| run.job == part.job);
-            let look = || {
-                let by_record = || self.job_colors.of_job(world, part.job);
-                let color = self.job_colors.known(part.job).or_else(by_record)?;
-                let is_stuck = self
-                    .stalls
-                    .binary_search_by_key(&(part.job, part.attempt), |stall| (stall.job, stall.attempt))
-                    .is_ok();
-                let phase = if is_stuck { Phase::Stuck } else { phase(world, part.job, part.attempt) };
-                let communicates = world.fabric().is_some_and(|fabric| fabric.profile(part.job).is_some());
-                Some(Run { job: part.job, color, phase, communicates })
-            };
-            let Some(run) = known.or_else(look) else { continue };
-            *last = Some(run);
-            let mut put = |unit: u32| {
-                if let Some(slot) = slots.get_mut(place(unit)) {
-                    slot.run = Some(run);
-                }
-            };
-            if gpus {
-                part.share.gpus.slots().for_each(&mut put);
-            } else {
-                (next_cpu..next_cpu + part.share.cpus).for_each(&mut put);
-                next_cpu += part.share.cpus;
-            }
-        }
-        for (job, pod) in held_on(world, id).filter(|_| agent.is_up()) {
-            let run =
-                world.cluster_state().job(job).map(|record| Run::new(job, self.color_of(world, record)));
-            let cpus = if gpus { 0..0 } else { next_cpu..next_cpu + pod.cpus };
-            next_cpu = cpus.end;
-            for unit in pod.gpus.slots().chain(cpus) {
-                if let Some(slot) = slots.get_mut(place(unit)).filter(|slot| slot.run.is_none()) {
-                    slot.held = run;
-                }
-            }
-        }
-        let busy = slots.iter().filter(|slot| slot.run.is_some()).count();
-        if let Some(color) = self.job_colors.of_fill(busy, shown) {
-            let runs = slots.iter_mut().filter_map(|slot| slot.run.as_mut());
-            runs.filter(|run| run.color != INFERENCE).for_each(|run| run.color = color);
-        }
-        slots
     }
 
     /// A job's color index when it isn't drawn on a node.
@@ -356,8 +301,16 @@ impl SceneBuilder {
             .filter(|job| world.cluster_state().job(*job).is_some_and(|job| job.state == JobState::Running));
         let is_new = std::mem::replace(&mut self.spotlight_seen, running) != running && running.is_some();
         let placed: Vec<_> = match self.staging.spotlight {
-            // The caption names a job just after it has started, so that start is shown again, and no other.
-            Some(job) => world.cluster_state().job(job).filter(|_| is_new).into_iter().collect(),
+            // The caption names a job just after it has started, so that start is shown again, with those of its pass.
+            Some(job) => {
+                let others = self.gap.iter().flat_map(Gap::started).filter(|other| **other != job);
+                [&job]
+                    .into_iter()
+                    .chain(others)
+                    .filter(|_| is_new)
+                    .filter_map(|job| world.cluster_state().job(*job))
+                    .collect()
+            }
             None => placed.take(ANIMATIONS_SHOWN + 1).collect(),
         };
         if placed.len() > ANIMATIONS_SHOWN {
@@ -370,22 +323,6 @@ impl SceneBuilder {
         };
         placed.iter().map(started).collect()
     }
-}
-
-fn phase(world: &World, job: JobId, attempt: u32) -> Phase {
-    let (state, now) = (world.cluster_state(), world.now());
-    if state.preemption(job, attempt).is_some_and(|terms| now < terms.until) {
-        return Phase::Evicting;
-    }
-    let loading = || {
-        let load = world.services()?.service_of(job)?.load;
-        // An older attempt may still be serving on a node that is cut off.
-        state.job(job).filter(|record| record.attempt == attempt)?;
-        let left = world.replica_ready_at(job).filter(|ready| *ready > now)?.since(now);
-        let steps = ((load - left).as_micros() * u64::from(LOADING_STEPS)).checked_div(load.as_micros())?;
-        Some(Phase::Loading(steps as u8))
-    };
-    loading().unwrap_or(Phase::Working)
 }
 
 /// Reserves `count` slots, free ones first. Returns the color instead if the whole node is reserved.

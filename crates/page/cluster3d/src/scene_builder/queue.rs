@@ -31,13 +31,20 @@ impl SceneBuilder {
         Some(footprint::waiting(world, &record.spec, self.color_of(world, record)))
     }
 
-    /// Gives the last pallet to the pinned job, if it would be in the pile.
-    pub(super) fn pin_job(&self, world: &World, scene: &mut SceneState) {
-        let Some(pinned) = self.staging.pinned_job.and_then(|job| self.waiting(world, job)) else { return };
-        let places = Lane::of(scene).places;
-        if scene.queue.iter().take(places).all(|other| other.job != pinned.job) {
-            scene.queue.retain(|other| other.job != pinned.job);
-            scene.queue.insert(scene.queue.len().min(places - 1), pinned);
+    /// Gives the last pallets to the pinned job and the circled ones, if they would be in the pile.
+    pub(super) fn pin_jobs(&self, world: &World, scene: &mut SceneState) {
+        let (places, pinned) =
+            (Lane::of(scene).places, [scene.circled(), self.staging.pinned_job.as_slice()].concat());
+        for job in pinned.iter().filter_map(|job| self.waiting(world, *job)) {
+            if scene.queue.iter().take(places).all(|other| other.job != job.job) {
+                scene.queue.retain(|other| other.job != job.job);
+                // The last of the other jobs on a pallet makes way.
+                let evicted = scene.queue.iter().take(places).rposition(|other| !pinned.contains(&other.job));
+                let evicted =
+                    evicted.filter(|_| scene.queue.len() >= places).map(|index| scene.queue.remove(index));
+                let at = scene.queue.len().min(places - 1);
+                scene.queue.splice(at..at, [job].into_iter().chain(evicted));
+            }
         }
     }
 

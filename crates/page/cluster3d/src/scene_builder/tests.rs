@@ -8,6 +8,7 @@ use switchyard_sim::{Command, Order};
 
 use super::*;
 use crate::scene_state::Passes;
+use crate::scene_state::Run;
 
 #[test]
 fn running_jobs_fill_their_slots_and_the_reservation_is_outlined() {

@@ -110,7 +110,7 @@ fn take_off(
             *flights = Flights::default();
         }
         let is_hero = scene.0.staging.is_hero;
-        let slower = if is_spotlit {
+        let slower = if is_spotlit || scene.0.backfilled().contains(job) {
             SLOWER
         } else if is_hero {
             HERO_SLOWER

@@ -30,7 +30,6 @@ mod wires;
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
-use switchyard_model::JobId;
 
 pub use self::chain::draw_chain;
 pub use self::draw_list::CachedZone;
@@ -72,10 +71,6 @@ impl Selected {
     }
 }
 
-/// Pending jobs that backfill would have started. They are drawn with a dashed ring.
-#[derive(Resource, Default, PartialEq)]
-pub struct Ringed(pub Vec<JobId>);
-
 /// Whether the user prefers reduced motion, which makes all transitions instant.
 #[derive(Resource, Default)]
 pub struct ReducedMotion(pub bool);
@@ -85,7 +80,6 @@ pub fn plugin(app: &mut App) {
         .insert_resource(Cues::default())
         .insert_resource(Picture::default())
         .insert_resource(Hovered::default())
-        .insert_resource(Ringed::default())
         .insert_resource(Selected::default())
         .insert_resource(ReducedMotion::default());
     app.configure_sets(Update, Animating.in_set(Drawing));

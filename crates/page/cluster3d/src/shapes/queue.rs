@@ -8,7 +8,7 @@ use switchyard_model::JobId;
 
 use super::draw_list::{DrawList, Frame, Opacity, Pen};
 use super::flights::fly;
-use super::{Animating, CurrentScene, Hovered, ReducedMotion, Ringed};
+use super::{Animating, CurrentScene, Hovered, ReducedMotion};
 use crate::layout::lane::{Block, Lane, PALLET, queue_blocks, unsubmitted_blocks};
 use crate::palette::MaterialId;
 use crate::render::{Picture, Zone};
@@ -53,14 +53,14 @@ struct View {
 
 fn draw(
     scene: Res<CurrentScene>,
-    (hovered, ringed): (Res<Hovered>, Res<Ringed>),
+    hovered: Res<Hovered>,
     reduced: Res<ReducedMotion>,
     time: Res<Time<Real>>,
     mut places: ResMut<LanePlaces>,
     mut picture: ResMut<Picture>,
     mut view: Local<View>,
 ) {
-    if view.is_at_rest && !scene.is_changed() && !hovered.is_changed() && !ringed.is_changed() {
+    if view.is_at_rest && !scene.is_changed() && !hovered.is_changed() {
         return;
     }
     let (lane, blocks) = (Lane::of(&scene.0), queue_blocks(&scene.0));
@@ -72,7 +72,7 @@ fn draw(
 
     let settled = blocks.iter().all(|block| places.now.get(&block.job) == Some(&place_of(block)));
     let unsubmitted = unsubmitted_blocks(&scene.0);
-    view.is_at_rest = same && settled && unsubmitted == view.unsubmitted && !ringed.is_changed();
+    view.is_at_rest = same && settled && unsubmitted == view.unsubmitted;
     if view.is_at_rest {
         return;
     }
@@ -91,7 +91,7 @@ fn draw(
         let (foot, block) =
             (Frame::from(lane.pose(place.x)), Block { size: block.size.with_x(place.y), ..*block });
         draw_block(&mut draw_list, &foot.moved(lift(&block)), &block);
-        if ringed.0.contains(&block.job) {
+        if block.is_circled {
             draw_ring(&mut draw_list, &foot, &block);
         }
     }

@@ -32,6 +32,7 @@ struct Drawn {
     /// The rack's pose, shape and level of detail, and the stalled job that is still drawn lit in it.
     look: (Pose, RackShape, RackDetail, Option<JobId>),
     nodes: Vec<Node>,
+    fades_work: bool,
 }
 
 fn draw(
@@ -53,7 +54,9 @@ fn draw(
     };
     let is_same = |(drawn, placed): (&Drawn, &PlacedRack<'_>)| {
         let has_tiles = matches!(drawn.look.2, RackDetail::Nodes | RackDetail::Gpus);
-        drawn.look == look(placed) && (!has_tiles || !scene.is_changed() || drawn.nodes == placed.rack.nodes)
+        drawn.look == look(placed)
+            && drawn.fades_work == scene.0.fades_work()
+            && (!has_tiles || !scene.is_changed() || drawn.nodes == placed.rack.nodes)
     };
     for (group, racks) in groups.iter_mut().zip(racks.chunks(TOGETHER)) {
         if group.drawn.len() == racks.len() && group.drawn.iter().zip(racks).all(is_same) {
@@ -61,7 +64,11 @@ fn draw(
         }
         group.drawn = racks
             .iter()
-            .map(|placed| Drawn { look: look(placed), nodes: placed.rack.nodes.clone() })
+            .map(|placed| Drawn {
+                look: look(placed),
+                nodes: placed.rack.nodes.clone(),
+                fades_work: scene.0.fades_work(),
+            })
             .collect();
         let mut draw_list = DrawList::default();
         group.drawn.iter().for_each(|drawn| rack(&mut draw_list, drawn));
@@ -69,7 +76,10 @@ fn draw(
     }
 }
 
-fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit), nodes }: &Drawn) {
+fn rack(
+    draw_list: &mut DrawList,
+    Drawn { look: (pose, shape, detail, still_lit), nodes, fades_work }: &Drawn,
+) {
     if matches!(detail, RackDetail::Hardware | RackDetail::Hidden) {
         return;
     }
@@ -91,13 +101,19 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
                 let (count, mut from) = (node.slots.len() as u8, 0);
                 for stripe in node.slots.chunk_by(|a, b| slot_material(a) == slot_material(b)) {
                     let to = from + stripe.len() as u8;
-                    tile(draw_list, &frame, &node_tile(&face.0).columns(from..to, count), &stripe[0]);
+                    tile(
+                        draw_list,
+                        &frame,
+                        &node_tile(&face.0).columns(from..to, count),
+                        &stripe[0],
+                        *fades_work,
+                    );
                     from = to;
                 }
             }
             _ => {
                 for (index, slot) in node.slots.iter().enumerate() {
-                    tile(draw_list, &frame, &face.tile(index, node.slots.len()), slot);
+                    tile(draw_list, &frame, &face.tile(index, node.slots.len()), slot, *fades_work);
                 }
             }
         }
@@ -138,8 +154,12 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
     }
 }
 
-fn tile(draw_list: &mut DrawList, frame: &Frame, patch: &Patch, slot: &Slot) {
+fn tile(draw_list: &mut DrawList, frame: &Frame, patch: &Patch, slot: &Slot, fades_work: bool) {
     match slot_material(slot) {
+        MaterialId::IdleStripe => draw_list.idle_mark(frame, patch, RELIEF),
+        MaterialId::Run(color) if fades_work => {
+            draw_list.decal(frame, patch, RELIEF, MaterialId::Faded(color));
+        }
         paused @ MaterialId::Mark(_) => draw_list.pause_mark(frame, patch, RELIEF, paused),
         material => draw_list.decal(frame, patch, RELIEF, material),
     }
@@ -165,6 +185,7 @@ fn slot_material(slot: &Slot) -> MaterialId {
         (Some(_), ..) => MaterialId::Bad,
         (_, Some(run), _) if run.is_lit() => MaterialId::Run(run.color),
         (_, Some(held), _) | (_, _, Some(held)) => MaterialId::Mark(held.color),
+        _ if slot.is_wasted => MaterialId::IdleStripe,
         _ => MaterialId::GpuIdle,
     }
 }

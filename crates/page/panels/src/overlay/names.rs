@@ -55,10 +55,8 @@ impl Overlay {
         });
         let mut shown: Vec<(String, Rect)> = Vec::new();
         for label in candidates {
-            let counts = usize::from(label.kind == LabelKind::Circled);
-            if counts <= self.remaining && self.has_room(label.rect) {
+            if self.has_room(label.rect) {
                 show(&self.painter, &label, palette, UiColors::of_context(self.painter.ctx()));
-                self.remaining -= counts;
                 self.labels.push(label.rect);
                 shown.push((label.words, label.rect));
             }
@@ -110,7 +108,9 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
     let font = match kind {
         LabelKind::Majority | LabelKind::Minority if free.width() > 700.0 => medium_font(16.0),
         LabelKind::More if free.width() > 700.0 => strong_font(17.0),
-        LabelKind::Leader | LabelKind::Replica | LabelKind::Head | LabelKind::More => strong_font(14.0),
+        LabelKind::Leader | LabelKind::Replica | LabelKind::Head | LabelKind::More | LabelKind::Number => {
+            strong_font(14.0)
+        }
         // These are written on an object, and shrink with it.
         LabelKind::OnPart(_) | LabelKind::Trouble(_) => {
             strong_font(if label.room > 52.0 { 14.0 } else { 12.0 })
@@ -129,6 +129,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
         LabelKind::Bracket => {
             Align2::RIGHT_CENTER.anchor_size(at.lerp(label.target?, 0.5) - vec2(12.0, 0.0), size)
         }
+        LabelKind::Number => Align2::CENTER_BOTTOM.anchor_size(at - vec2(0.0, 2.0), size),
         LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
         LabelKind::More
         | LabelKind::Blocked
@@ -172,6 +173,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
             | LabelKind::Majority
             | LabelKind::Minority
             | LabelKind::Circled
+            | LabelKind::Number
             | LabelKind::More
             | LabelKind::Blocked
     );
@@ -213,9 +215,9 @@ fn show(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors) 
     let ink = match kind {
         LabelKind::Leader => colors.leader_text,
         LabelKind::OnPart(Surface::Plain) => UiColors::of_theme(egui::Theme::Dark).text,
-        LabelKind::Majority => colors.good,
+        LabelKind::Majority => colors.ok,
         LabelKind::Minority | LabelKind::Blocked => colors.bad,
-        LabelKind::Circled => colors.info,
+        LabelKind::Circled | LabelKind::Number => colors.info,
         LabelKind::OnPart(Surface::Silver) => Color32::BLACK,
         LabelKind::OnPart(Surface::Job(color)) => {
             ink_on(UiColors::of_theme(egui::Theme::Dark).job(palette, *color))

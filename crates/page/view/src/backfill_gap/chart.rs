@@ -1,55 +1,58 @@
-//! Draws the gap as a few rows of nodes, from now until the reservation starts.
+//! Draws the two bands of the gap, from now until a little after the reservation starts.
 
-use switchyard_actions::words::counted;
-use switchyard_drawing::{Align, Bar, BarStyle, Canvas, Color, Label, Rect, point};
+use switchyard_drawing::{Align, Canvas, Color, Dash, Label, Rect, point};
 
-use super::{BackfillGap, BarKind, GapRow};
+use super::{BackfillGap, GapBlock};
 
 const TEXT: f64 = 14.0;
+/// A narrower strip has the idle band alone.
+const WIDE: f64 = 520.0;
+/// The idle band has room for this many jobs.
+const ROWS: f64 = 3.0;
 
 impl BackfillGap {
     pub fn draw(&self, canvas: &mut Canvas) {
-        let (mut area, is_wide) = (canvas.bounds, canvas.bounds.width >= 520.0);
-        let times = area.take_top(21.0).center().y - 2.0;
-        let names = area.take_left(if is_wide { 104.0 } else { 56.0 });
-        let (end, pitch) =
-            (area.right() - (0.25 * area.width).max(84.0), area.height / self.rows.len() as f64);
-        canvas.label("now", Label::start(area.left, times).size(TEXT).bold(&self.times[0], Color::Leader));
-        canvas.label(
-            "start",
-            Label::start(end + 2.0, times).size(TEXT).nudged().plain(&self.times[1], Color::Muted),
-        );
-        self.draw_reservation(
-            canvas,
-            Rect::between(
-                end + 2.0,
-                area.top + 2.0,
-                area.right() - 2.0,
-                area.top + pitch * self.reserved_rows as f64 - 2.0,
-            ),
-        );
-        for (index, row) in self.rows.iter().enumerate() {
-            let lane =
-                Rect::new(area.left, area.top + pitch * index as f64, end - area.left, pitch).inset(2.0, 1.5);
-            let state = if row.bar.as_ref().is_none_or(|bar| bar.kind == BarKind::WouldFit) {
-                "idle"
-            } else {
-                "busy"
-            };
-            let texts = [
-                &*counted(row.nodes as u64, &format!("{state} node")),
-                &format!("{} {state}", row.nodes),
-                state,
-            ];
+        let (mut area, is_wide) = (canvas.bounds, canvas.bounds.width >= WIDE);
+        let times = area.take_top(20.0).center().y - 2.0;
+        let names = area.take_left(if is_wide { 108.0 } else { 0.0 });
+        // A much longer job runs off the edge, so that the wait stays readable.
+        let span = self.blocks.iter().map(|block| 1.02 * block.share).fold(1.25, f64::max).min(2.6);
+        let wait = (area.width - 4.0) / span;
+        let start = area.left + 2.0 + wait;
+        let mut band = area;
+        if is_wide {
+            let row = band.take_top(30.0).inset(2.0, 2.0);
+            canvas.label("now", Label::start(area.left, times).size(TEXT).bold("Now", Color::Leader));
+            canvas.label(
+                "start",
+                Label::start(start, times).size(TEXT).nudged().plain(&self.starts_at, Color::Muted),
+            );
             canvas.fit_text(
-                Rect::new(names.left, lane.top, names.width - 4.0, lane.height),
+                Rect { left: names.left, width: names.width - 4.0, ..row },
                 Align::Left,
-                &texts,
+                &[&self.nodes],
                 TEXT,
                 Color::Muted,
             );
-            row.draw(canvas, lane, if index < self.reserved_rows { lane.width } else { area.width - 4.0 });
+            self.draw_reserved_nodes(canvas, row, wait);
+            let middle = band.center().y;
+            canvas.label(
+                "idle",
+                Label::start(names.left, middle - 9.0).size(TEXT).bold(&self.idle[0], Color::Baseline),
+            );
+            canvas.label(
+                "place",
+                Label::start(names.left, middle + 9.0).size(TEXT).plain(&self.idle[1], Color::Muted),
+            );
+        } else {
+            canvas.label(
+                "idle",
+                Label::start(area.left, times).size(TEXT).bold(&self.idle[0], Color::Baseline),
+            );
+            let text = format!("{} starts by {}", self.job, self.starts_at);
+            canvas.label("start", Label::end(area.right(), times).size(TEXT).plain(&text, Color::Muted));
         }
+        self.draw_idle_band(canvas, band.inset(2.0, 1.0), start, wait);
         canvas.line("now", &[point(area.left, area.top), point(area.left, area.bottom())]).stroke(
             Color::Now,
             2.0,
@@ -57,53 +60,76 @@ impl BackfillGap {
         );
     }
 
-    fn draw_reservation(&self, canvas: &mut Canvas, rect: Rect) {
-        let color = Color::Account(self.color);
-        canvas.rect("reservation", rect, 4.0).fill(color, 0.16).stroke(color, 1.5, 1.0);
-        let texts = [&*self.title, &format!("{} starts", self.job), &self.job];
-        canvas.fit_text(rect.inset(4.0, 0.0), Align::Center, &texts, TEXT, Color::Ink);
+    fn draw_reserved_nodes(&self, canvas: &mut Canvas, mut row: Rect, wait: f64) {
+        let (busy, color) = (row.take_left(wait - 1.0), Color::Account(self.color));
+        canvas.rect("busy", busy, 4.0).fill(Color::Border, 1.0);
+        canvas.fit_text(
+            busy.inset(8.0, 0.0),
+            Align::Left,
+            &[&self.obstacle[0], &self.obstacle[1]],
+            TEXT,
+            Color::Ink,
+        );
+        canvas.rect("reservation", row.inset(1.0, 0.0), 4.0).fill(color, 0.16).stroke(color, 1.5, 1.0);
+        canvas.fit_text(
+            row.inset(4.0, 0.0),
+            Align::Center,
+            &[&format!("{} starts", self.job), &self.job],
+            TEXT,
+            Color::Ink,
+        );
+    }
+
+    /// `start` is where the reservation begins, and `wait` is how far that is from the left edge.
+    fn draw_idle_band(&self, canvas: &mut Canvas, band: Rect, start: f64, wait: f64) {
+        canvas.rect("idle band", band, 4.0).fill(Color::Baseline, 0.14).stroke(Color::Baseline, 1.0, 0.7);
+        canvas.hatch("idle stripes", band.inset(1.0, 1.0), 11.0).stroke(Color::Baseline, 2.5, 0.45);
+        canvas.line("start", &[point(start, band.top), point(start, band.bottom())]).stroke(
+            Color::Account(self.color),
+            2.0,
+            1.0,
+        );
+        let mut rows = band.inset(3.0, 2.0);
+        let height = rows.height / ROWS;
+        let mut last = Rect { top: band.center().y - height / 2.0, height, ..rows };
+        for block in &self.blocks {
+            last = rows.take_top(height).inset(0.0, 1.5);
+            self.draw_block(canvas, block, &mut last, wait);
+        }
+        if let Some(remark) = &self.remark {
+            let short = if self.blocks.is_empty() { "No pending job fits here" } else { remark };
+            on_plate(canvas, last, &[remark, short], Color::Muted);
+        }
+    }
+
+    /// Draws a job at the left of `row`, and takes its room.
+    fn draw_block(&self, canvas: &mut Canvas, block: &GapBlock, row: &mut Rect, wait: f64) {
+        let (rect, color) =
+            (row.take_left((block.share * wait - 3.0).max(8.0).min(row.width)), Color::Account(block.color));
+        let (shape, texts) = (canvas.rect("job", rect, 3.0), block.texts.each_ref().map(String::as_str));
+        let ink = if self.is_filled {
+            shape.fill(color, 1.0);
+            Color::OnAccount(block.color)
+        } else {
+            shape.fill(Color::Surface, 1.0).stroke(Color::Baseline, 1.8, 1.0).dash(Dash::Dashed);
+            Color::Ink
+        };
+        // A short block has its label next to it.
+        if canvas.text_width(texts[2], TEXT, false) + 14.0 > rect.width && row.width > rect.width {
+            let width = on_plate(canvas, *row, &texts[1..], Color::Ink);
+            row.take_left(width);
+        } else {
+            canvas.fit_text(rect.inset(7.0, 0.0), Align::Left, &texts, TEXT, ink);
+        }
     }
 }
 
-impl GapRow {
-    /// `lane` reaches up to the reservation. The row's job may be up to `longest` wide.
-    fn draw(&self, canvas: &mut Canvas, mut lane: Rect, longest: f64) {
-        if let Some(job) = &self.bar {
-            let busy = Rect { width: (f64::from(job.share) * lane.width).min(longest).max(6.0), ..lane };
-            let (color, style, ink) = match job.kind {
-                BarKind::Running => (Color::Border, BarStyle::Solid, Color::Ink),
-                BarKind::Backfilled => {
-                    (Color::Account(job.color), BarStyle::Solid, Color::OnAccount(job.color))
-                }
-                BarKind::WouldFit => (Color::Baseline, BarStyle::Planned, Color::Baseline),
-            };
-            Bar::new(busy, color, style).draw(canvas, "job");
-            lane.take_left(busy.width.min(lane.width));
-            let short = format!("{} {}", job.name, job.detail);
-            let texts = [&*format!("{short}{}", job.aside), &short, &job.name];
-            // A short bar has its label next to it.
-            let (room, ink) =
-                match canvas.text_width(&short, TEXT, false) + 20.0 > busy.width && lane.width > busy.width {
-                    true => (lane.take_left(lane.width.min(260.0)), Color::Ink),
-                    false => (busy, ink),
-                };
-            canvas.fit_text(room.inset(8.0, 0.0), Align::Left, &texts, TEXT, ink);
-        } else {
-            Bar::new(lane, Color::Muted, BarStyle::Planned).draw(canvas, "gap");
-        }
-        if let Some(time) = &self.spare {
-            let texts = match self.bar {
-                Some(_) => [format!("{time} to spare"), String::new()],
-                None => [format!("Gap of {time}, but no pending job fits"), format!("Gap of {time}")],
-            };
-            if let Some(text) =
-                texts.iter().find(|text| canvas.text_width(text, TEXT, false) + 16.0 <= lane.width)
-            {
-                canvas.label(
-                    "spare",
-                    Label::start(lane.left + 8.0, lane.center().y).size(TEXT).plain(text, Color::Muted),
-                );
-            }
-        }
-    }
+/// Writes the first text that fits at the left of `room`, on a solid background. Returns the width that it takes.
+fn on_plate(canvas: &mut Canvas, room: Rect, texts: &[&str], ink: Color) -> f64 {
+    let mut widths = texts.iter().map(|text| (*text, canvas.text_width(text, TEXT, false) + 16.0));
+    let Some((text, width)) = widths.find(|(_, width)| width + 4.0 <= room.width) else { return 0.0 };
+    let plate = Rect { left: room.left + 4.0, width, ..room };
+    canvas.rect("plate", plate, 3.0).fill(Color::Surface, 1.0);
+    canvas.fit_text(plate.inset(4.0, 0.0), Align::Center, &[text], TEXT, ink);
+    width + 4.0
 }

@@ -1,18 +1,44 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
-use switchyard_actions::baseline::Contrast;
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{capitalised, counted, grouped, minute, unit};
+use switchyard_actions::words::{counted, grouped, shape, unit, units_of};
 use switchyard_controls::intent::{Intent, ScriptIntent};
-use switchyard_model::JobId;
+use switchyard_model::{JobId, Shape};
 use switchyard_sim::{Command, World};
 
 use super::caption::{Caption, Focus, Note, Offer, Tone, Topic};
 use super::losses::{hours, hours_unit};
 use crate::cost::Cost;
 use crate::situation::{LEAST_HOURS, Situation};
+
+/// Says which job holds up the queue, and what it needs. The counts are in the strip and the charts.
+pub(super) fn blocked(world: &World, now: &Situation) -> Option<Caption> {
+    let gap = now.gap.as_ref()?;
+    let (fleet, first) = (world.fleet(), world.cluster_state().job(gap.reservation.job)?);
+    let (name, unit) = (world.names().job_phrase(first.spec.id), unit(fleet));
+    let whole = units_of(fleet, &fleet.node(*gap.reservation.nodes.first()?)?.capacity);
+    let need = match first.spec.shape {
+        Shape::Nodes { nodes: 1, per_node } if units_of(fleet, &per_node) == whole => {
+            "a whole node".to_owned()
+        }
+        Shape::Nodes { nodes, per_node } if units_of(fleet, &per_node) == whole => {
+            counted(nodes.into(), "whole node")
+        }
+        Shape::Nodes { nodes: 1, per_node } if units_of(fleet, &per_node) > 0 => {
+            format!("{} on one node", counted(units_of(fleet, &per_node).into(), unit))
+        }
+        ref other => shape(other),
+    };
+    let (title, others) = match gap.jobs.is_empty() {
+        true => (format!("Backfill is off, so no job may pass {name}."), "No job behind it would fit now."),
+        false => (format!("{unit}s sit idle, because no job may pass {name}."), "Later jobs would fit now."),
+    };
+    let comparison = now.comparison.as_ref().filter(|comparison| comparison.shows_a_difference());
+    let cost = comparison.map(|comparison| wait_added(comparison.baseline.difference.extra_wait_hours()));
+    Some(Caption::new(Topic::Setting, title, format!("It needs {need}. {others}")).costing(cost))
+}
 
 pub(super) fn backfilled(world: &World, now: &Situation, job: JobId) -> Option<Caption> {
     let (reservation, names) = (&now.gap.as_ref()?.reservation, world.names());
@@ -107,21 +133,18 @@ pub(super) fn compared(world: &World, now: &Situation) -> Option<Caption> {
     let view = &now.comparison.as_ref()?.baseline;
     let [shown, other] = view.courses();
     if shown.failed == other.failed {
-        let Contrast { at, with, without } = view.difference.contrast?;
-        let title = format!(
-            "By {}, {} {} pending. {}, {}{} would have been.",
-            minute(at, at),
-            counted(with.into(), "job"),
-            if with == 1 { "was" } else { "were" },
-            capitalised(&view.label),
-            if (1..with).contains(&without) { "only " } else { "" },
-            if without == 0 { "none".to_owned() } else { grouped(without.into()) }
-        );
+        let wait = wait_added(view.difference.extra_wait_hours());
+        let amount = match wait.tone {
+            Tone::Bad => "longer than",
+            Tone::Good => "less than",
+            _ => "about as long as",
+        };
+        let title = format!("Jobs have waited {amount} {}.", view.label);
         let body = match now.action.last()?.command {
             Command::SetBackfill(on) if on == world.setting().backfill => backfill_set(world, on).body,
             _ => "The two runs differ only in what you changed.".to_owned(),
         };
-        let cost = stranded(world).unwrap_or_else(|| wait_added(view.difference.extra_wait_hours()));
+        let cost = stranded(world).unwrap_or(wait);
         return Some(Caption::new(Topic::Compared, title, body).costing(Some(cost)));
     }
     let amount = if shown.failed > other.failed { "More" } else { "Fewer" };

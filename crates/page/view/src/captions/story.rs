@@ -113,6 +113,7 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
         Fact::Slowed(part, job, traffic) => parts::slowed(world, *part, *job, traffic)?,
         Fact::Active(fault) => parts::active(world, fault)?,
         Fact::Backfill(on) => scheduling::backfill_set(world, *on),
+        Fact::Blocked => scheduling::blocked(world, now.gap.as_ref()?)?,
         Fact::Backfilled(job) => scheduling::backfilled(world, now, *job)?,
         Fact::Reclaim(on) => queues::reclaim_set(*on),
         Fact::Policy(name) => scheduling::policy_set(world, name),

@@ -6,8 +6,10 @@ mod nodes;
 mod stacks;
 
 use switchyard_actions::accounts::Accounts;
+use switchyard_actions::kubernetes;
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::reservation::first_reservation;
 use switchyard_controls::intent::LaneOf;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::World;
@@ -17,7 +19,7 @@ use crate::inspector::InspectorView;
 
 pub use faults::Band;
 pub use jobs::{JobLane, JobLanes, Stretch};
-pub use nodes::{Bar, Group, NodeLanes, SharedBar};
+pub use nodes::{Bar, Group, NodeLanes, Notable, SharedBar};
 
 /// Possible lengths of the visible history, in minutes. The chart uses the shortest that fits the run, or
 /// else the longest.
@@ -73,8 +75,15 @@ impl GanttView {
             .or(past.next_back())
             .unwrap_or_default();
         let begin = SimTime::ZERO + now.since(SimTime::ZERO + past);
-        let reservation = world.plan().and_then(|plan| plan.head_reservation());
-        // Show the reservation with enough of its bar to see. Without backfill there is none, but the queue may reach far.
+        // Without backfill nothing is reserved, but the first job still waits for certain nodes.
+        let awaited = || {
+            first_reservation(world).filter(|first| {
+                !world.setting().backfill && !kubernetes::is_in_force(world) && first.at > now
+            })
+        };
+        let reservation = world.plan().and_then(|plan| plan.head_reservation()).cloned().or_else(awaited);
+        let reservation = reservation.as_ref();
+        // Show the reservation with enough of its bar to see. Without one, the queue may reach far.
         let least = match reservation {
             Some(first) => 1.3 * first.at.since(now).as_secs_f64(),
             None if world.counts().pending > 1 => 3_600.0,
@@ -91,7 +100,9 @@ impl GanttView {
             answer: answer(world, accounts),
             marks: marks(world),
             lanes: match lane {
-                LaneOf::Node => Lanes::Nodes(Box::new(NodeLanes::of(world, accounts, begin, window))),
+                LaneOf::Node => {
+                    Lanes::Nodes(Box::new(NodeLanes::of(world, accounts, reservation, begin, window)))
+                }
                 LaneOf::Job => Lanes::Jobs(Box::new(JobLanes::of(world, accounts, begin))),
             },
         }

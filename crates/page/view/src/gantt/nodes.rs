@@ -1,8 +1,12 @@
 //! Gantt rows by node: each node's past jobs, running jobs and reservations.
 
+use std::collections::BTreeMap;
+
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::words::rack_name;
-use switchyard_model::{Fleet, JobId, Names, NodeId, SharedSort, SimTime};
+use switchyard_actions::words::{counted, node_name, rack_name, unit};
+use switchyard_cluster3d::gap::idle_nodes;
+use switchyard_model::{CollectTree, Fleet, JobId, Names, NodeId, SharedSort, SimTime};
+use switchyard_scheduler::Reservation;
 use switchyard_sim::World;
 
 use super::stacks::Stacks;
@@ -51,6 +55,16 @@ pub struct Group {
     pub lanes: (f32, f32),
 }
 
+/// A node that matters for what starts next.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notable {
+    pub node: u32,
+    pub name: String,
+    pub is_reserved: bool,
+    /// Such as `3 idle GPUs`.
+    pub idle: Option<String>,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeLanes {
     /// All bars, earliest first.
@@ -60,6 +74,8 @@ pub struct NodeLanes {
     pub bands: Vec<Band>,
     /// The rows' groups, one for each rack.
     pub groups: Vec<Group>,
+    /// The nodes that the first pending job waits for, and those with idle GPUs, get taller rows.
+    pub notable: Vec<Notable>,
     /// How many nodes there are.
     pub nodes: f32,
     /// A note about omitted bars. Usually empty.
@@ -71,7 +87,13 @@ pub struct NodeLanes {
 
 impl NodeLanes {
     /// Builds the bars for all activity since `begin` that falls within `window`.
-    pub(super) fn of(world: &World, accounts: &Accounts, begin: SimTime, window: (f64, f64)) -> Self {
+    pub(super) fn of(
+        world: &World,
+        accounts: &Accounts,
+        first: Option<&Reservation>,
+        begin: SimTime,
+        window: (f64, f64),
+    ) -> Self {
         let now = world.now();
         let marks = faults::marks(world, begin);
         let mut view = NodeLanes {
@@ -82,6 +104,7 @@ impl NodeLanes {
             names: world.names().clone(),
             groups: groups(world.fleet()),
             nodes: world.fleet().nodes().len() as f32,
+            notable: notable(world, first),
             left_out: String::new(),
             window,
         };
@@ -106,7 +129,8 @@ impl NodeLanes {
                 view.add(&bar(Kind::UntilLimit, now, limit), &lanes);
             }
         }
-        for (place, kept) in world.plan().into_iter().flat_map(|plan| &plan.reservations).enumerate() {
+        let later = world.plan().into_iter().flat_map(|plan| plan.reservations.iter().skip(1));
+        for (place, kept) in first.into_iter().chain(later).enumerate() {
             let Some(record) = world.cluster_state().job(kept.job) else { continue };
             let bar = Bar {
                 job: kept.job,
@@ -158,6 +182,23 @@ impl NodeLanes {
         };
         self.bars.iter().rev().find(within)
     }
+}
+
+/// There are none unless a job is waiting.
+fn notable(world: &World, first: Option<&Reservation>) -> Vec<Notable> {
+    let Some(first) = first else { return Vec::new() };
+    let (fleet, idle): (_, BTreeMap<_, _>) = (world.fleet(), idle_nodes(world).into_iter().collect_tree());
+    let nodes =
+        fleet.nodes().iter().map(|node| (node.id, first.nodes.contains(&node.id), idle.get(&node.id)));
+    let notable = nodes.filter(|(_, is_reserved, idle)| *is_reserved || idle.is_some()).map(
+        |(node, is_reserved, idle)| Notable {
+            node: node.0,
+            name: node_name(fleet, node),
+            is_reserved,
+            idle: idle.map(|count| counted((*count).into(), &format!("idle {}", unit(fleet)))),
+        },
+    );
+    notable.collect()
 }
 
 fn shared(bars: &[Bar]) -> Vec<SharedBar> {

@@ -36,11 +36,11 @@ impl Comparison {
         self.baseline.since < self.acted_at
     }
 
-    pub(super) fn shows_a_difference(&self) -> bool {
+    pub(crate) fn shows_a_difference(&self) -> bool {
         let [shown, other] = self.baseline.courses();
         let has_settled = self.baseline.difference.at.since(self.acted_at) >= SETTLING;
         // Right after another action, the worker's last reply is still about the one before.
         shown.failed != other.failed && (has_settled || !self.spans_several_actions())
-            || self.baseline.difference.contrast.is_some_and(|contrast| contrast.at > self.acted_at)
+            || self.baseline.difference.differed_at > Some(self.acted_at)
     }
 }

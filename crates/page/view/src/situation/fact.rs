@@ -41,6 +41,8 @@ pub(crate) enum Fact {
     Active(Fault),
 
     Backfill(bool),
+    /// Backfill is off, and the first pending job holds up the others.
+    Blocked,
     /// The job is running in the gap.
     Backfilled(JobId),
     Reclaim(bool),

@@ -7,7 +7,7 @@ use switchyard_fabric::{Health, Part};
 use switchyard_model::{CollectTree, JobId, NodeId, Rate, ReplicaId, SimTime};
 use switchyard_queues::Action;
 use switchyard_sim::faults::{Phase, Silence};
-use switchyard_sim::{Agent, Command, Endpoint, Intervention, Op, World};
+use switchyard_sim::{Agent, Command, Intervention, Op, World};
 
 use super::{
     ABORT_REPORTED, Comparison, Context, Fact, NEWS_LASTS, Situation, Stage, Trouble, Victim, has_new_term,
@@ -126,7 +126,9 @@ impl Candidates<'_> {
             .or_else(|| LogConflict::replaced(self.world, at).map(Fact::EntryReplaced)),
             Command::RestartNode(_) | Command::RestartReplica(_) => self.after_repair(at),
             Command::Inject(fault) => self.aborted(fault.part()?, at),
-            Command::SetBackfill(true) => self.now.gap.as_ref()?.filler.map(Fact::Backfilled),
+            Command::SetBackfill(true) => {
+                self.now.gap.as_ref()?.started().first().copied().map(Fact::Backfilled)
+            }
             Command::SetReclaim(true)
             | Command::SetQueues(_)
             | Command::Submit { .. }
@@ -139,11 +141,16 @@ impl Candidates<'_> {
     fn setting(&self, action: &Intervention) -> Option<Fact> {
         let is_setting = |op: &Op| matches!(op, Op::SetBackfill(_) | Op::SetReclaim(_) | Op::SetPolicy(_));
         let setting = match &action.command {
+            Command::SetBackfill(false)
+                if !self.is_hurried && self.now.gap.as_ref().is_some_and(|gap| !gap.is_filled) =>
+            {
+                return Some(Fact::Blocked);
+            }
             Command::SetBackfill(on) => Some(Fact::Backfill(*on)),
             Command::SetReclaim(on) => Some(Fact::Reclaim(*on)),
             Command::SetPolicy(name) => Some(Fact::Policy(name.clone())),
             Command::SetScript(_) => Some(Fact::Script),
-            Command::Partition(_) | Command::Mute(_) | Command::Heal => return None,
+            Command::Partition(_) | Command::Mute(_) | Command::Heal | Command::HealSide(_) => return None,
             command => match command.fault() {
                 Some((fault, Phase::Begin)) if self.world.visible_faults().has(&fault) => {
                     let (entry, part) = (fault.kind.entry(), fault.part());

@@ -12,8 +12,9 @@ mod lead;
 mod nodes;
 
 use switchyard_actions::baseline::{BaselineView, Effect, Load, split_last_act, visitor_acts};
-use switchyard_actions::fault_display;
+use switchyard_actions::kubernetes;
 use switchyard_actions::switch::UsualLoad;
+use switchyard_cluster3d::gap::Gap;
 pub(crate) use switchyard_cluster3d::queries::has_new_term;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::{JobId, SimDuration, SimTime};
@@ -26,13 +27,14 @@ pub(crate) use self::control::{ControlPlane, majority, status_of};
 pub(crate) use self::damage::{Damage, Stage, Victim};
 pub(crate) use self::fact::{Fact, Trouble};
 pub(crate) use self::nodes::Nodes;
-use crate::backfill_gap::Gap;
 use crate::changes::{Changes, Costs};
 use crate::inference::Status;
 use crate::summary::RunSummary;
 
 /// How long the caption keeps reporting an action or a job's recovery.
 const NEWS_LASTS: SimDuration = SimDuration::from_secs(1_800);
+/// After backfill is turned off, the clock slows down for the captions of this much time.
+const FIRST_READING: SimDuration = SimDuration::from_secs(60);
 /// An aborted job is back in the queue within this time. One that is requeued later has another reason.
 const ABORT_REPORTED: SimDuration = SimDuration::from_secs(60);
 
@@ -77,7 +79,7 @@ pub struct Situation {
     pub(crate) faults: Vec<Fault>,
     pub(crate) damage: Damage,
     pub(crate) services: Vec<Status>,
-    /// The gap before the first pending job starts, while a change of backfill is the last action or is still in effect.
+    /// The gap before the first pending job starts, while backfill is off or the visitor has turned it on.
     pub gap: Option<Gap>,
     /// Recent samples, ending with `load`.
     pub(crate) history: Vec<Load>,
@@ -113,13 +115,19 @@ impl Situation {
             .last()
             .filter(is_backfill)
             .or_else(|| by_visitor.iter().rfind(is_backfill).filter(|_| changes.has_strip()));
+        // Kubernetes has no backfill, and a script that schedules by itself ignores the switch.
+        let has_switch = !kubernetes::is_in_force(world) && !world.policy().hooks().schedule;
+        let switched =
+            backfill.map(|action| action.at).or((!world.setting().backfill).then_some(SimTime::ZERO));
         let mut situation = Situation {
             control,
             faults: world.visible_faults().active().iter().map(|outage| &outage.fault).cloned().collect(),
             damage,
             nodes,
             services: Status::of_all(world),
-            gap: backfill.and_then(|action| Gap::of(world, action.at)),
+            gap: switched
+                .filter(|_| has_switch && !world.has_hidden_faults())
+                .and_then(|since| Gap::of(world, since)),
             load: history[history.len() - 1],
             history,
             unaccepted: world.unaccepted().count(),
@@ -146,6 +154,10 @@ impl Situation {
                 self.has_recent_action(world)
                     || victims.iter().any(|victim| victim.units >= world.units() / 2)
             }
+            // One job after another blocks the queue. Once the sentence has been read, only its job changes.
+            Some(Fact::Blocked) => {
+                self.action.last().is_some_and(|last| world.now().since(last.at) < FIRST_READING)
+            }
             Some(_) => true,
         }
     }
@@ -165,6 +177,8 @@ impl Situation {
     /// Whether there is no news, so that a scene can return to its own headline. The length of the queue is never its news.
     pub(crate) fn is_calm(&self, world: &World) -> bool {
         matches!(self.lead, Some(Fact::Compared))
+            || matches!(self.lead, Some(Fact::Blocked))
+                && self.comparison.as_ref().is_some_and(Comparison::shows_a_difference)
             || !self.has_recent_action(world)
                 && matches!(
                     self.lead,

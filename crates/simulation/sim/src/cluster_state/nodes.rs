@@ -32,7 +32,7 @@ pub struct NodeRecord {
 
 impl NodeRecord {
     /// The resources and GPUs allocated to jobs.
-    pub(crate) const fn taken(&self) -> (Resources, GpuSet) {
+    pub const fn taken(&self) -> (Resources, GpuSet) {
         (self.used, self.used_gpus)
     }
 

@@ -124,6 +124,14 @@ impl World {
         self.acting_leader().map(LeaderController::plan)
     }
 
+    /// What the leader would decide if backfill were turned on now. This changes nothing in the world.
+    pub fn plan_with_backfill(&self) -> Option<Plan> {
+        self.acting_leader()?.plan_under(
+            self.policies().in_force(&Setting { backfill: true, ..self.setting().clone() }),
+            self.now(),
+        )
+    }
+
     /// The leader's controller, once it has caught up.
     pub(crate) fn acting_leader(&self) -> Option<&LeaderController> {
         self.leader()?.0.controller().filter(|controller| controller.acts())

@@ -46,6 +46,21 @@ impl DrawList {
         }
     }
 
+    /// The blue stripes of a GPU that backfill could use.
+    pub(crate) fn idle_mark(&mut self, rack: &Frame, tile: &Patch, depth: f32) {
+        self.decal(rack, tile, depth, MaterialId::IdleGround);
+        // Where a diagonal at this distance from the middle meets the tile's edges.
+        let ends = |offset: f32| {
+            let (long, short) = ((offset + 0.5).min(0.5), (offset - 0.5).max(-0.5));
+            [Vec2::new(-long, short), Vec2::new(-short, long)]
+                .map(|at| rack.point(tile.part(at, Vec2::ZERO).point(depth + 0.003)))
+        };
+        for (from, to) in [(-0.85, -0.62), (-0.36, -0.12), (0.12, 0.36), (0.62, 0.85)] {
+            let ([a, b], [d, c]) = (ends(from), ends(to));
+            self.face(&[a, b, c, d], rack.point(tile.point(-1.0)), MaterialId::IdleStripe);
+        }
+    }
+
     pub(crate) fn border(&mut self, rack: &Frame, patch: &Patch, depth: f32, pen: Pen) {
         let corners = [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5), (-0.5, -0.5)];
         let corners = corners.map(|(x, y)| rack.point(patch.part(Vec2::new(x, y), Vec2::ZERO).point(depth)));

@@ -146,9 +146,15 @@ impl NodeFace<'_> {
 
     fn material(&self, run: Run) -> MaterialId {
         let is_awaited = self.rack.lights_reserved_nodes && self.node.kept_for().is_some();
-        let is_dimmed =
-            self.rack.is_dimmed || !is_awaited && self.rack.spotlight.is_some_and(|job| job != run.job);
-        if is_dimmed { MaterialId::Dimmed(run.color) } else { MaterialId::Run(run.color) }
+        let is_dimmed = self.rack.is_dimmed
+            || !is_awaited && !self.rack.spotlight.is_empty() && !self.rack.spotlight.contains(&run.job);
+        if is_dimmed {
+            MaterialId::Dimmed(run.color)
+        } else if self.rack.fades_work {
+            MaterialId::Faded(run.color)
+        } else {
+            MaterialId::Run(run.color)
+        }
     }
 
     fn busy(&self, draw_list: &mut DrawList, tile: &Patch, run: Run, fins: u8) {
@@ -233,7 +239,17 @@ impl NodeFace<'_> {
         }
         let reserved = view.awaits.or(slot.reserved);
         let paused = slot.run.filter(|run| !run.is_lit()).or(slot.held);
-        if view.level < 1.0 && reserved.is_none() && paused.is_none() {
+        if slot.is_wasted {
+            draw_list.idle_mark(frame, tile, LINE);
+            draw_list.border(frame, tile, LINE + 0.004, Pen::new(MaterialId::IdleStripe, 1.5));
+            let blur = 0.3 * tile.size.min_element();
+            draw_list.halos.push(frame.out_of(tile, PANEL + 0.001).glow(
+                tile.size,
+                blur,
+                MaterialId::Traffic,
+                Opacity(0.5, 0.5),
+            ));
+        } else if view.level < 1.0 && reserved.is_none() && paused.is_none() {
             self.idle(draw_list, tile);
         }
         match (view.run.filter(|_| view.level > 0.0), paused) {

@@ -65,7 +65,9 @@ struct Drawn {
     is_apart: bool,
     /// Whether reservations are the subject, and so get wider frames.
     shows_gap: bool,
-    spotlight: Option<JobId>,
+    /// The jobs in the spotlight, if any. The others are dimmed.
+    spotlight: Vec<JobId>,
+    fades_work: bool,
     /// Whether the rack is only the background of the replicas.
     is_dimmed: bool,
     lights_reserved_nodes: bool,
@@ -105,7 +107,12 @@ impl Drawn {
             instances: rack.nodes.iter().flat_map(|node| hardware.instances_on(node.id)).cloned().collect(),
             is_apart: rack.is_apart(),
             shows_gap: scene.staging.shows_gap || scene.staging.spotlight.is_some(),
-            spotlight: scene.staging.spotlight.or(scene.staging.selected_job),
+            spotlight: [
+                scene.staging.spotlight.or(scene.staging.selected_job).as_slice(),
+                scene.backfilled(),
+            ]
+            .concat(),
+            fades_work: scene.fades_work(),
             is_dimmed: scene.staging.formation == Formation::Ring,
             lights_reserved_nodes: scene.staging.lights_reserved_nodes,
             has_small_cones: scene.staging.is_close_up,

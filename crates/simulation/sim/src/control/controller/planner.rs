@@ -20,8 +20,8 @@
 //! A new leader charges each attempt until its logged end, whereas the old one charged it until its next pass. Outside
 //! `instant` runs, that is a few milliseconds later.
 
-use switchyard_model::CollectTree;
-use switchyard_scheduler::{Cluster, Policy, Scheduler};
+use switchyard_model::{CollectTree, SimDuration, SimTime};
+use switchyard_scheduler::{Cluster, Plan, Policy, Scheduler};
 
 use super::LeaderController;
 use super::cluster::{cluster_of, past_attempts};
@@ -50,6 +50,25 @@ impl LeaderController {
             self.planner.scheduler.set_policy(policy);
         }
         is_different
+    }
+
+    /// What it would decide if the policy changed now. Slurm's backfill runs on a timer, so this waits for its first round.
+    pub(crate) fn plan_under(&self, policy: Policy, now: SimTime) -> Option<Plan> {
+        const LONGEST_WAIT: SimDuration = SimDuration::from_secs(60);
+        const MOST_PASSES: usize = 4;
+        let Planner { scheduler: previous, cluster } = self.planner.clone();
+        let (mut scheduler, cluster) = (scheduler_for(policy), cluster?);
+        scheduler.take_usage(previous);
+        scheduler.restore(&self.proposer.decided);
+        let (mut plan, mut at) = (scheduler.decide(&cluster, now), now);
+        for _ in 1..MOST_PASSES {
+            let next = scheduler
+                .wake_at(&cluster, at)
+                .filter(|next| plan.starts.is_empty() && *next <= now + LONGEST_WAIT);
+            let Some(next) = next else { break };
+            (plan, at) = (scheduler.decide(&cluster, next), next);
+        }
+        Some(plan)
     }
 
     /// Builds a scheduler from what the log holds, or will hold once all proposals are applied. It replays the accounting
