@@ -9,6 +9,7 @@ mod hall;
 mod inference;
 mod jobs;
 mod layout;
+mod marks;
 mod nvl72;
 mod operations;
 mod oracle;
@@ -28,6 +29,7 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use switchyard_actions::baseline::Reference;
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::{Tap, Wire};
 use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Cut, Intent, JobIntent};
 use switchyard_controls::scenes::Scene;
@@ -211,7 +213,9 @@ fn play(seed: u64) {
     let (mut views, mut defects) = (stream(seed, "sizes and tabs"), Vec::new());
     for _ in 0..random.random_range(1..=20) {
         let (node, replica) = (NodeId(random.random_range(0..32)), ReplicaId(random.random_range(0..5)));
-        let things = [Thing::Node(node), Thing::Replica(replica), Thing::Rack(RackId(node.0 % 4))];
+        let wire =
+            Thing::Wire(Wire::Drop([Tap::Login, Tap::Replica(replica), Tap::Racks(0)][node.index() % 3]));
+        let things = [Thing::Node(node), Thing::Replica(replica), Thing::Rack(RackId(node.0 % 4)), wire];
         let thing = *things.choose(&mut random).unwrap();
         let parts =
             [(FaultKind::NvSwitchFailed, Part::NvSwitch(node, 1)), (FaultKind::NicSlow, Part::Nic(node, 1))];
@@ -256,6 +260,9 @@ fn play(seed: u64) {
                 visit.press(remedy.clone());
             }
             _ => {}
+        }
+        if scene == Scene::Cluster && !visit.app.simulation().playback.is_playing() {
+            visit.check_marks();
         }
         defects.extend(visit.look_around(&mut views));
     }

@@ -7,6 +7,7 @@ use switchyard_model::{JobId, NodeId};
 use switchyard_sim::World;
 
 use super::SceneBuilder;
+use crate::queries::stalls_on;
 use crate::scene_state::{LOADING_STEPS, Phase, Run, Slot};
 
 impl SceneBuilder {
@@ -50,6 +51,18 @@ impl SceneBuilder {
             } else {
                 (next_cpu..next_cpu + part.share.cpus).for_each(&mut put);
                 next_cpu += part.share.cpus;
+            }
+        }
+        // A part that has ended or was stopped still holds its GPUs, for as long as the rest of its job is stuck.
+        for (stall, share) in stalls_on(world, &self.stalls, id).filter(|_| agent.is_up()) {
+            let Some(color) = self.job_colors.of_job(world, stall.job) else { continue };
+            let has_part = agent.running().any(|part| (part.job, part.attempt) == (stall.job, stall.attempt));
+            let cpus = if gpus || has_part { 0..0 } else { next_cpu..next_cpu + share.cpus };
+            next_cpu += cpus.len() as u32;
+            for unit in share.gpus.slots().chain(cpus) {
+                if let Some(slot) = slots.get_mut(place(unit)) {
+                    slot.run.get_or_insert(Run { phase: Phase::Stuck, ..Run::new(stall.job, color) });
+                }
             }
         }
         for (job, pod) in held_on(world, id).filter(|_| agent.is_up()) {

@@ -10,7 +10,7 @@ use switchyard_actions::words::{
     counted, fault_name, grouped, moment, node_name, rack_name, relative, shows_gpus, span, unit, unit_on,
     units_of, units_on,
 };
-use switchyard_cluster3d::queries::part_on;
+use switchyard_cluster3d::queries::{part_on, stuck_on};
 use switchyard_controls::intent::Intent;
 use switchyard_model::{GpuFault, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, World};
@@ -268,6 +268,11 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
         if !knows(world, id, gpu) {
             view.evidence = "The control plane has not detected the failure yet.".to_owned();
         }
+    } else if let Some(job) = stuck_on(world, id, &range) {
+        view.chips.clear();
+        view.chip("stuck", Tone::Warn, Some(Mark::HalfStarted));
+        view.say(format!("{is} held by {}", world.names().job_phrase(job)));
+        view.detail = "The job is stuck, so no work is being done here.".to_owned();
     } else if let Some(part) = part {
         view.say(format!("{is} running {}", world.names().job_phrase(part.job)));
         view.detail = format!("The job has been running here since {}.", moment(part.since, world.now()));
