@@ -105,7 +105,7 @@ fn draw(
         draw_digits(ctx);
     }
     let Some(view) = &shown.page else { return Ok(()) };
-    let mut stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
+    let mut stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed(), is_moved: orbit.is_moved() };
     if capture.is_some() {
         stage.around.controls = Controls::None;
     }

@@ -60,7 +60,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('n'), Intent::ToggleCaptions, "Turn captions on or off"),
     row(Key::Char('i'), Intent::ExplainNext, "Guided tour: explain the next object"),
     row(Key::Char('z'), Intent::ToggleProjector, "Start or stop presenting"),
-    row(Key::Home, Intent::Home, "Reset the view"),
+    row(Key::Home, Intent::Home, "Reset view"),
     row(Key::Char('f'), Intent::Frame, "Zoom to the selection"),
     row(Key::Char('o'), Intent::OpenFilePicker, "Open a trace, scenario or lab"),
     row(Key::Char('1'), Intent::OpenTab(Tab::Charts), "Metrics"),

@@ -96,6 +96,8 @@ pub struct Stage {
     pub around: Surroundings,
     /// Whether the camera is so close that the scene reaches behind the metrics.
     pub is_zoomed: bool,
+    /// Whether the camera has been moved by hand, so that the page offers to reset it.
+    pub is_moved: bool,
 }
 
 /// The result of drawing the page.
@@ -144,7 +146,7 @@ impl PageUi {
         parts.draw_metrics();
         self.draw_details(&parts, out);
         parts.draw_bar(time_axis, out);
-        parts.draw_add_job(free);
+        parts.draw_corners(free);
         dialogs_ui(ctx, view, out);
         Drawn { free: scene.map(|_| free), caption: room(ctx, "caption"), editor, is_animated }
     }

@@ -26,6 +26,8 @@ pub struct ActionBarView {
     pub day: Option<String>,
     /// Why the run is slower than the requested speed, if it is.
     pub slowdown: Option<Slowdown>,
+    /// Whether the cluster has leaves and spines to show.
+    pub has_gpu_network: bool,
     pub policy: PolicyView,
     pub daemons: DaemonSettings,
     /// The cluster's label, such as `32 nodes, Slurm`.
@@ -44,6 +46,7 @@ impl ActionBarView {
             clock: String::new(),
             day: None,
             slowdown: None,
+            has_gpu_network: world.fabric().is_some() && !world.has_hidden_faults(),
             policy: PolicyView::of(world),
             daemons: DaemonSettings::of(world),
             cluster: format!("{}, {scheduler}", counted(nodes, "node")),

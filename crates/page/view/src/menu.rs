@@ -231,7 +231,7 @@ fn service(world: &World, thing: Thing) -> MenuGroup {
 
 fn cluster(world: &World) -> MenuGroup {
     let mut acts = vec![
-        (Intent::Home, "Reset the view"),
+        (Intent::Home, "Reset view"),
         (Intent::ExplainNext, "Guided tour"),
         (Intent::TakePen(Some(CutDirection::Both)), "Draw a partition"),
         (Intent::Heal, "Heal the network"),
@@ -241,7 +241,7 @@ fn cluster(world: &World) -> MenuGroup {
         (Intent::ShowClusterBuilder(true), "Build a cluster"),
     ];
     if world.fabric().is_some() {
-        acts.insert(2, (Intent::Select(Some(Thing::Part(Part::Leaf(0)))), "Show the network"));
+        acts.insert(2, (Intent::Select(Some(Thing::Part(Part::Leaf(0)))), "GPU network"));
     }
     group("Cluster".to_owned(), acts)
 }

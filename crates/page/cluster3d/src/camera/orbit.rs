@@ -95,11 +95,14 @@ impl Orbit {
         self.framed.is_some() || matches!(self.linked, Some(Camera::Legacy(_)))
     }
 
+    /// Whether the visitor or a link has moved the camera.
+    pub const fn is_moved(&self) -> bool {
+        !self.is_automatic || self.framed.is_some()
+    }
+
     /// Whether the camera is anywhere but at the view of the whole cluster.
     pub fn is_zoomed(&self) -> bool {
-        !self.is_automatic
-            || self.framed.is_some()
-            || self.fitted.is_some_and(|fitted| fitted.shot != Shot::Cluster)
+        self.is_moved() || self.fitted.is_some_and(|fitted| fitted.shot != Shot::Cluster)
     }
 
     /// Keeps looking at the same racks when they are rearranged.

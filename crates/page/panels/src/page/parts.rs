@@ -16,7 +16,7 @@ use crate::lab::{board_ui, diagram_ui, verdict_ui};
 use crate::metrics::metrics;
 use crate::outbox::Outbox;
 use crate::raft_by_hand::stage_ui;
-use crate::scene_layout::{StripOptions, add_job_ui, lead_column, strip_ui};
+use crate::scene_layout::{StripOptions, add_job_ui, camera_buttons_ui, lead_column, strip_ui};
 use crate::timeline::timeline_ui;
 use crate::ui_colors::UiColors;
 
@@ -151,26 +151,38 @@ impl Parts<'_> {
         }
     }
 
-    /// Draws Add a job if the queue is in view.
-    pub(super) fn draw_add_job(&self, free: Rect) {
-        let &Parts { ctx, view, caption, layout, .. } = self;
+    /// Draws the buttons in the scene's corners: Add a job if the queue is in view, and those that move the camera.
+    pub(super) fn draw_corners(&self, free: Rect) {
+        let &Parts { ctx, view, caption, layout, stage, .. } = self;
         let has_queue = layout.is_overview
             && view.scene.name.is_none()
             && !layout.has_lead
             && caption.focus.shot == Shot::Cluster
             && free.height() >= 150.0;
-        // A phone has it in the menu.
-        if has_queue
+        let is_free = layout.is_interactive() && view.location.layers().pen.is_none();
+        // A phone has these in its menus.
+        let is_plain = has_queue
+            && is_free
             && layout.kind != LayoutKind::Phone
             && layout.has_header()
             && view.lab.is_none()
             && view.tab.is_none()
             && view.selected.is_none()
-            && view.location.layers().pen.is_none()
-            && !view.location.is_in_replay()
-        {
+            && !view.location.is_in_replay();
+        if is_plain {
             add_job_ui(ctx, free);
         }
+        let can_reset = stage.is_moved
+            && is_free
+            && !view.hides_run()
+            && layout.diagram.is_none()
+            && free.height() >= 150.0;
+        camera_buttons_ui(
+            ctx,
+            free,
+            is_plain && view.bar.has_gpu_network && free.width() >= 700.0,
+            can_reset,
+        );
     }
 }
 

@@ -6,6 +6,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::wires::{Tap, Wire};
 use switchyard_controls::intent::{Cut, CutDirection, Intent};
 use switchyard_view::layout::home::corner_button;
+use switchyard_view::menu::SHOW_GPU_NETWORK;
 use switchyard_view::scenes::{self, Button, ButtonIcon, Choice, SceneControl, SceneView};
 
 use super::inputs::{menu_button, scene_slider, segments, stepper, switch};
@@ -152,4 +153,28 @@ pub(crate) fn add_job_ui(ctx: &Context, free: Rect) {
     Region::Clear.show(ctx, "add job", Slot::Scene, |ui| {
         html::show(ui, "add job", corner.length("--left", margin.x).length("--bottom", margin.y));
     });
+}
+
+/// Shows GPU network and Reset view in the other corner.
+pub(crate) fn camera_buttons_ui(ctx: &Context, free: Rect, has_network: bool, can_reset: bool) {
+    let buttons = [
+        (can_reset, "Reset view", Intent::Home, "Show the whole cluster again"),
+        (
+            has_network,
+            "GPU network",
+            SHOW_GPU_NETWORK,
+            "Show the leaves and spines that carry the traffic between GPUs",
+        ),
+    ];
+    let shown = buttons.into_iter().filter(|(is_shown, ..)| *is_shown);
+    let buttons: Vec<_> = shown
+        .map(|(_, name, intent, about)| Control::new(name, Look::Raised).button(&intent, about))
+        .collect();
+    if !buttons.is_empty() {
+        let [size, margin] = corner_button(free.width());
+        let corner = group("div.corner.right", buttons).length("--height", size.y);
+        Region::Clear.show(ctx, "camera", Slot::Scene, |ui| {
+            html::show(ui, "camera", corner.length("--left", margin.x).length("--bottom", margin.y));
+        });
+    }
 }

@@ -5,7 +5,7 @@ mod inputs;
 mod lead;
 mod strip;
 
-pub(crate) use bar::{add_job_ui, controls, menu_sliders};
+pub(crate) use bar::{add_job_ui, camera_buttons_ui, controls, menu_sliders};
 pub(crate) use inputs::{menu_button, stepper, steps};
 pub(crate) use lead::lead_column;
 pub(crate) use strip::{StripOptions, seek_ui, strip_ui};

@@ -267,7 +267,7 @@ pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'s
             return;
         }
         shown.out.clear();
-        shown.ui.ui(&ctx, view, caption, Stage { around, is_zoomed: false }, &mut shown.out);
+        shown.ui.ui(&ctx, view, caption, Stage { around, is_zoomed: false, is_moved: false }, &mut shown.out);
         shown.blocks = take_html(&ctx).blocks;
         let has = |name: &str| {
             shown
