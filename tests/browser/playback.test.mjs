@@ -68,7 +68,7 @@ test('without a majority the caption promises no election, and jobs run until th
   await visited.act('play');
   assert.equal((await visited.seek(910)).busy, 0);
   await visited.key('h');
-  await visited.until('scheduling resumes', (state) => state.busy > 0 && /^(?!.*quorum).*You healed/.test(state.card));
+  await visited.until('scheduling resumes', (state) => state.busy > 0 && /^(?!.*quorum).*You repaired/.test(state.card));
   assertNoErrors(visited);
 });
 

@@ -19,7 +19,7 @@ const SMOOTHING_SECS: f64 = 0.5;
 /// The time limit per frame for stop condition searches, in a run from a link.
 const SEARCH_SECS: f64 = 1.0;
 const TOO_MUCH: &str =
-    "This run was paused to avoid running out of memory. Heal the network, or start another run.";
+    "This run was paused to avoid running out of memory. Repair the network, or start another run.";
 /// A rerun gets at least this much of each frame.
 const RERUN_SECS: f64 = 0.012;
 /// It gets only this much of a frame that has already taken longer, such as the one that started it.

@@ -23,7 +23,7 @@ pub struct CommandRow {
     pub target: Option<Thing>,
     /// The button label, shown below the target's name.
     pub label: String,
-    /// What was done, without a subject: "healed the network."
+    /// What was done, without a subject: "repaired the network."
     pub predicate: String,
 }
 
@@ -65,12 +65,12 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
             format!("cut the link {}.", links(fleet, *on))),
         Command::Topology(topology) => row(Cut, None, "Cut links between replicas",
             format!("cut links between replicas: {}.", shape(*topology))),
-        Command::HealSide(side) => row(Mended, None, "Heal partition",
-            format!("healed the partition around {}.", side_name(fleet, side))),
-        Command::HealLink(on) => row(Mended, None, "Restore link",
-            format!("restored the link {}.", links(fleet, *on))),
-        Command::Heal => row(Mended, None, "Heal the network",
-            "healed the network.".to_owned()),
+        Command::HealSide(side) => row(Mended, None, "Repair partition",
+            format!("repaired the partition around {}.", side_name(fleet, side))),
+        Command::HealLink(on) => row(Mended, None, "Repair link",
+            format!("repaired the link {}.", links(fleet, *on))),
+        Command::Heal => row(Mended, None, "Repair the network",
+            "repaired the network.".to_owned()),
         Command::Weather { on, .. } => row(Cut, None, "Change link conditions",
             format!("changed the conditions on the link {}.", links(fleet, *on))),
         Command::Clog { on, lasts } => row(Cut, None, "Stall link",

@@ -13,7 +13,7 @@ pub enum IntentError {
     /// There is no leader, and no quorum to elect one.
     #[error("There is no leader: {0}.")]
     NoQuorum(String),
-    #[error("There is no node left to kill. Restart one first.")]
+    #[error("There is no node left to kill. Repair one first.")]
     NoNodeIsUp,
     #[error("There is nothing to undo.")]
     NothingToUndo,
@@ -40,7 +40,7 @@ pub enum IntentError {
     #[error("{thing} is not in the scene because it has ended or has not been submitted yet.")]
     StandsNowhere { thing: String },
     /// All nodes of the rack are dead already.
-    #[error("All nodes in rack {rack} are already down. Restart them first.")]
+    #[error("All nodes in rack {rack} are already down. Repair them first.")]
     RackIsDown {
         /// The rack's name.
         rack: String,
@@ -52,7 +52,7 @@ pub enum IntentError {
         rack: String,
     },
     /// The same network partition already exists.
-    #[error("That partition already exists. Heal the network first (H).")]
+    #[error("That partition already exists. Repair the network first (H).")]
     CutStands,
     /// No trace was read.
     #[error("There is no trace to run. Drop a file on the page first.")]

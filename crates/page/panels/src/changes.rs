@@ -62,7 +62,12 @@ pub(crate) fn list(ctx: &Context, view: &PageView) -> Element {
 pub(crate) fn latest(ctx: &Context, changes: &Changes) -> Element {
     let parts = changes.rows.first().into_iter().flat_map(|change| {
         let mark = mark_icon(change.mark, UiColors::of_context(ctx));
-        [mark, text("span", &change.label), unseen(": ")].into_iter().chain(cost(change))
+        let repaired = change.is_repaired.then(|| text("span.repaired", "(repaired)"));
+        [mark, text("span", &change.label)]
+            .into_iter()
+            .chain(repaired)
+            .chain([unseen(": ")])
+            .chain(cost(change))
     });
     group("p.latest-change", parts).set("data-key", "latest change")
 }

@@ -23,6 +23,9 @@ use crate::scene_state::SceneState;
 /// How much longer a slow disk takes for a write.
 const SLOW: SimDuration = SimDuration::from_millis(100);
 
+/// Selecting a leaf brings up the view of the leaves and spines.
+pub const SHOW_GPU_NETWORK: Intent = Intent::Select(Some(Thing::Part(Part::Leaf(0))));
+
 /// The contents of a context menu.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MenuView {
@@ -234,14 +237,14 @@ fn cluster(world: &World) -> MenuGroup {
         (Intent::Home, "Reset view"),
         (Intent::ExplainNext, "Guided tour"),
         (Intent::TakePen(Some(CutDirection::Both)), "Draw a partition"),
-        (Intent::Heal, "Heal the network"),
+        (Intent::Heal, "Repair the network"),
         (Intent::ShowSubmitJob(true), "Add a job, with all fields"),
         (Intent::ShowNewReservation(true), "Reserve nodes"),
         (Intent::OpenTab(Tab::Policy), "Set up automation"),
         (Intent::ShowClusterBuilder(true), "Build a cluster"),
     ];
     if world.fabric().is_some() {
-        acts.insert(2, (Intent::Select(Some(Thing::Part(Part::Leaf(0)))), "GPU network"));
+        acts.insert(2, (SHOW_GPU_NETWORK, "GPU network"));
     }
     group("Cluster".to_owned(), acts)
 }
@@ -274,7 +277,7 @@ mod tests {
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
         assert_eq!(
             words(&world, node),
-            [&["Repair", "Heal partition", "Resume", "Zoom in", "Open node", "Kill rack"][..], &silent]
+            [&["Repair", "Repair partition", "Resume", "Zoom in", "Open node", "Kill rack"][..], &silent]
                 .concat()
         );
     }
@@ -313,7 +316,7 @@ mod tests {
     #[test]
     fn a_rack_offers_its_leaf_switch_and_its_power_feed() {
         let mut world = world(4, vec![], 30);
-        let rack = switchyard_model::RackId(0);
+        let rack = RackId(0);
         let ends_with = |world: &World, last: [&str; 3]| {
             words(world, Thing::Leaf(rack)).ends_with(&last.map(str::to_owned))
         };

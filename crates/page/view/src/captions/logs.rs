@@ -35,7 +35,7 @@ fn focus(world: &World, notes: Vec<Note>) -> Focus {
 pub(super) fn differ(world: &World) -> Caption {
     Caption::new(
         Topic::Healing,
-        "The network has healed, but the logs disagree.",
+        "The network is repaired, but the logs disagree.",
         "The new leader's log wins.",
     )
     .pointing(focus(world, Vec::new()))

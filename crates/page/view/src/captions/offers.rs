@@ -65,7 +65,9 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
         Command::CrashReplica(id) => restart(Thing::Replica(*id), &format!("replica {}", id.letter())),
         Command::FailLeaf(rack) => restart(Thing::Leaf(*rack), "switch"),
         Command::CrashAccounting => restart(Thing::Accounting, "accounting"),
-        _ if command.cuts_network() => is_partitioned(world).then(|| ("Heal".to_owned(), Intent::Heal)),
+        _ if command.cuts_network() => {
+            is_partitioned(world).then(|| ("Repair network".to_owned(), Intent::Heal))
+        }
         _ => {
             let (fault, _) = command
                 .fault()

@@ -117,7 +117,7 @@ fn restarting_a_node_does_not_bring_back_the_lost_work() {
     press(&mut world, &Intent::Restart(Thing::Node(NodeId(1))));
     pass(&mut world, 60);
     let caption = told(&world);
-    insta::assert_snapshot!(caption.text(), @"You restarted node n2. That doesn't bring back the work that was lost.");
+    insta::assert_snapshot!(caption.text(), @"You repaired node n2. That doesn't bring back the work that was lost.");
     assert_eq!(caption.cost.unwrap().label, "Lost work");
 }
 
@@ -294,7 +294,7 @@ fn a_job_that_runs_twice_takes_the_caption() {
 }
 
 #[test]
-fn backfill_is_compared_once_it_makes_a_clear_difference_and_then_holds_still() {
+fn without_backfill_the_caption_names_the_job_in_the_way_and_the_extra_wait() {
     // Jobs 3 to 5 fit beside job 1, in front of job 2.
     let small = (3..=5).map(|id| job(id, "a", 120, 1_800, 1));
     let mut without =
@@ -308,7 +308,7 @@ fn backfill_is_compared_once_it_makes_a_clear_difference_and_then_holds_still() 
     pass(&mut with, 780);
     pass(&mut without, 780);
     let caption = told_beside(&with, Some(&baseline(&with, &without)));
-    insta::assert_snapshot!(caption.title, @"By 00:06, 4 jobs were pending. With backfill, only 1 would have been.");
+    insta::assert_snapshot!(caption.title, @"GPUs sit idle, because no job may pass job 2.");
     // Three jobs have been pending from 120 s to 840 s.
     insta::assert_snapshot!(caption.cost.map(|cost| format!("{}: {} {}", cost.label, cost.value, cost.unit)).unwrap(), @"Extra wait time: 36 minutes");
 }

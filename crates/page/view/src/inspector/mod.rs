@@ -247,7 +247,7 @@ impl InspectorView {
         self.acts.push(act(Intent::KillOrRestartSelected, power));
         self.acts.push(act(Intent::CutSelected, "Isolate"));
         if is_cut {
-            self.acts.push(act(Intent::Heal, "Heal"));
+            self.acts.push(act(Intent::Heal, "Repair network"));
         }
     }
 }

@@ -178,7 +178,7 @@ catalog! {
             effect: World::set_power,
             is_active: World::is_host_down,
             begin: action("Kill", did!("killed replica {target}."), on!(Replica(id) => CrashReplica(id))),
-            end: action("Restart", did!("restarted replica {target}."), on!(Replica(id) => RestartReplica(id))),
+            end: action("Repair", did!("repaired replica {target}."), on!(Replica(id) => RestartReplica(id))),
             in_menu: false,
         }
         NodeDown "crash_node" Node "crashed node" "The node loses power, and its jobs die." {
@@ -186,7 +186,7 @@ catalog! {
             effect: World::set_power,
             is_active: World::is_host_down,
             begin: action("Kill", did!("killed node {target}."), on!(Node(id) => CrashNode(id))),
-            end: action("Restart", did!("restarted node {target}."), on!(Node(id) => RestartNode(id))),
+            end: action("Repair", did!("repaired node {target}."), on!(Node(id) => RestartNode(id))),
             in_menu: false,
         }
         GpuMemoryError "memory_error" Gpu "memory error" "The GPU has an uncorrectable ECC error until it is reset, and its job dies." {
