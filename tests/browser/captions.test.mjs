@@ -67,7 +67,7 @@ test('a partition is explained on a phone and in a small frame', async (t) => {
 });
 
 /** @type {[number, number]} The election timer of the leftmost replica, on a page of 1280 by 720. */
-const TIMER = [141, 477];
+const TIMER = [144, 486];
 
 test('objects explain themselves by key, hover and click; jobs that backfill would have started are circled', FULL, async (t) => {
   const visited = await visitReady(t);

@@ -12,7 +12,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const SIZES = [[360, 640], [390, 844], [800, 450], [1024, 768], [1280, 720], [1920, 1080], [3840, 2160]];
+const SIZES = [[360, 640], [390, 664], [390, 844], [800, 450], [844, 390], [1024, 768], [1280, 720], [1920, 1080], [3840, 2160]];
 /** The regions whose contents stay where they are, whatever happens. */
 const PERMANENT = ['Actions', 'Timeline', 'Navigation'];
 /** Controls that show an icon or a line instead of their name. */

@@ -10,7 +10,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const SIZES = [[1280, 720], [640, 480], [390, 844]];
+const SIZES = [[1280, 720], [640, 480], [390, 844], [390, 664], [844, 390]];
 const PAUSED = 'v=1&scene=cluster&t=10min&paused=1';
 
 /**

@@ -10,7 +10,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 /** On a page of 1440 by 900 pixels: the drop of rack R6, and the main line between replicas B and C. */
-const [DROP, MAIN_LINE] = /** @type {[number, number][]} */ ([[741, 462], [450, 493]]);
+const [DROP, MAIN_LINE] = /** @type {[number, number][]} */ ([[744, 477], [460, 506]]);
 /** The main line between replicas B and C on a phone. */
 const ON_PHONE = /** @type {const} */ ([170, 450]);
 

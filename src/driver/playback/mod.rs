@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use switchyard_cluster3d::scene_builder::MESSAGES_UP_TO;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{Command, Endpoint, World};
+use switchyard_sim::World;
 use switchyard_view::slow_motion::SlowMotion;
 
 pub(super) use self::advance::advance;

@@ -21,7 +21,8 @@ use crate::driver::Simulation;
 use crate::platform::gui::{EguiContext, EguiOutput};
 use crate::state::display::OnPage;
 
-const SIZES: [(f32, f32); 4] = [(1_280.0, 720.0), (390.0, 844.0), (640.0, 480.0), (1_920.0, 1_080.0)];
+const SIZES: [(f32, f32); 6] =
+    [(1_280.0, 720.0), (390.0, 844.0), (390.0, 664.0), (844.0, 390.0), (640.0, 480.0), (1_920.0, 1_080.0)];
 /// The bounds of a glyph include its antialiased edge.
 const TOLERANCE: f32 = 1.5;
 

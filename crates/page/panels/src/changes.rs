@@ -112,6 +112,13 @@ fn rows(ctx: &Context, changes: &[Change]) -> Vec<Element> {
         group("div.change-row", [mark_icon(change.mark, UiColors::of_context(ctx)), label])
             .with(remedy.or_else(|| change.is_repaired.then(|| text("span.repaired", "Repaired"))))
             .with(cost(change))
+            .with(
+                change
+                    .cost
+                    .iter()
+                    .flat_map(|cost| &cost.capacity)
+                    .map(|line| text("span.change-cost.capacity", line)),
+            )
     };
     changes.iter().map(row).collect()
 }

@@ -1,6 +1,6 @@
 //! The small charts of the metrics.
 
-use egui::{Align2, Rect, Stroke, Ui, Vec2, pos2, vec2};
+use egui::{Align2, Rect, Stroke, Ui, Vec2, pos2};
 use switchyard_drawing::{Axis, Plot};
 use switchyard_view::metrics::Sparkline;
 
@@ -14,6 +14,7 @@ use crate::widgets::paint_label;
 const MARGIN: f32 = 6.0;
 /// A lower chart has no labels.
 const LABELED_FROM: f32 = 70.0;
+const LABELS: f32 = 42.0;
 const MARK: f32 = 9.0;
 
 pub(crate) fn time_axis(begin: &str) -> Element {
@@ -36,21 +37,21 @@ pub(crate) fn framed_sparkline(ui: &Ui, room: &str, line: &Sparkline) -> Element
     painting(ui, room, |_, rect| {
         let Some([low, high, _]) = &line.labels else { return };
         let colors = UiColors::of(ui);
+        let mut rect = rect;
+        if rect.height() >= LABELED_FROM {
+            // The labels have a margin of their own, where no line can cross them.
+            paint_label(ui, rect.left_top(), Align2::LEFT_TOP, high);
+            paint_label(ui, rect.left_bottom(), Align2::LEFT_BOTTOM, low);
+            rect.min.x += LABELS;
+        }
         for y in [rect.top(), rect.bottom()] {
             ui.painter().hline(rect.x_range(), y, Stroke::new(1.0, colors.line));
-        }
-        let mut marks_from = rect.left();
-        if rect.height() >= LABELED_FROM {
-            // This leaves room for the line of a full cluster.
-            paint_label(ui, rect.left_top() + vec2(0.0, 5.0), Align2::LEFT_TOP, high);
-            paint_label(ui, rect.left_bottom(), Align2::LEFT_BOTTOM, low);
-            marks_from += 9.0 * low.len() as f32 + MARK;
         }
         paint_sparkline(ui, rect, line);
         // The marks are newest first, so of two that would overlap, the later one is drawn.
         let mut free_until = f32::MAX;
         for &(share, mark) in &line.marks {
-            let center = pos2(egui::lerp(rect.x_range(), share).max(marks_from), rect.bottom() - 7.0);
+            let center = pos2(egui::lerp(rect.x_range(), share), rect.bottom() - 7.0);
             if center.x <= free_until {
                 paint_mark(ui.painter(), Rect::from_center_size(center, Vec2::splat(MARK)), mark, colors);
                 free_until = center.x - MARK;

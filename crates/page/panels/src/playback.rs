@@ -64,9 +64,16 @@ impl Playback<'_> {
             None if timeline.counts_steps => "How fast the steps play",
             None => "Simulated seconds per second ([ and ])",
         };
-        let mut button =
-            Control::new(&format!("Speed: {speed}"), Look::Quiet).label(&speed).with_menu().html();
-        button.children.splice(1..1, bar.slowdown.map(|_| text("small", "slowed")));
+        let actual = match bar.slowdown {
+            Some(Slowdown::Deliberate) => bar.pace.allowed,
+            Some(Slowdown::Computer) => bar.pace.reached,
+            None => bar.pace.speed,
+        };
+        let mut button = Control::new(&format!("Speed: {speed}"), Look::Quiet)
+            .label(&pace::words(actual))
+            .with_menu()
+            .html();
+        button.children.splice(1..1, bar.slowdown.map(|_| text("small", format!("of {speed}"))));
         Menu::new(MenuId::Speed, "Playback speed")
             .opened_by(self.ctx, button.set("title", about), || self.speed_items())
     }
@@ -91,10 +98,17 @@ impl Playback<'_> {
 
     fn clock(&self) -> Element {
         let PageView { bar, timeline, .. } = self.view;
-        let label = bar.day.iter().fold(bar.clock.clone(), |clock, day| format!("{clock}\n{day}"));
+        // A phone's bar has no room for milliseconds.
+        let time = bar
+            .clock
+            .split_once('.')
+            .filter(|_| self.kind == LayoutKind::Phone)
+            .map_or(&*bar.clock, |(whole, _)| whole);
+        let label = bar.day.iter().fold(time.to_owned(), |clock, day| format!("{clock}\n{day}"));
         let face = Control::new(&label, Look::Quiet).with_menu().html();
         // The time isn't part of the button, because a screen reader would repeat a focused button's name whenever it changed.
         let spoken = unseen(if timeline.counts_steps { "" } else { "Time " });
+        let has_milliseconds = time.contains('.');
         let time = Element { tag: "p", children: [vec![spoken], face.children].concat(), ..face };
         let about = if timeline.counts_steps {
             "The number of steps so far".to_owned()
@@ -105,7 +119,7 @@ impl Playback<'_> {
         };
         let button = text("button", "").set("aria-label", "Clock").set("title", about);
         let button = Menu::new(MenuId::Clock, "Clock").opened_by(self.ctx, button, || self.clock_items());
-        let clock = group("div.clock", [time, button]).set("data-milliseconds", bar.clock.contains('.'));
+        let clock = group("div.clock", [time, button]).set("data-milliseconds", has_milliseconds);
         clock.set("data-rewound", self.is_rewound()).set("data-key", "clock")
     }
 

@@ -128,7 +128,7 @@ fn a_handout_earns_its_point_only_when_its_goal_is_met() {
         (waits, "s200.151,s201.101,s202.1", "s200.1,s201.101,s202.1,s200.151", "P1 waits 0, P2 waits 1"),
         (candidates, "s200.4,s201.3,s203.1", "s200.4,s203.1", "S1 with 3 votes"),
         (raft, "s200.0,s207.0,s200.2,s204.2,s204.20", "s200.2,s207.0", "timeout C"),
-        (jobs, "s201.1,s202.2", "s201.1", "job 2 at 0 min"),
+        (jobs, "s201.1,s202.2", "s201.1", "job B at 0 min"),
     ] {
         let file = |(id, path): (&str, String)| {
             let work =

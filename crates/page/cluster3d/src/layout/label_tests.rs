@@ -79,7 +79,7 @@ fn services_appear_when_they_fail_and_say_what_is_wrong() {
         [
             "Leader (starts jobs)",
             "Nodes (8 GPUs each)",
-            "Control plane\nRaft replicas",
+            "Control plane (Raft replicas)",
             "Log of\ndecisions",
             "Job queue (height: time limit)",
             "Users submit here",

@@ -134,8 +134,12 @@ pub fn partition_labels(scene: &SceneState) -> Vec<Label> {
 
 fn terminal_name(scene: &SceneState) -> Option<Label> {
     let Bounds { pose, size } = Lane::of(scene).terminal()?;
-    let below = pose.world(vec3(0.0, -0.1 - 0.4 * clearance(scene), size.z / 2.0));
-    Some(Label::new(below, "Users submit here", LabelKind::Services))
+    // A button in the corner may cover the floor below it, but a partition piles up jobs beside it.
+    let (at, kind) = match scene.staging.is_narrow || scene.network.is_split() {
+        true => (vec3(0.0, -0.1 - 0.4 * clearance(scene), size.z / 2.0), LabelKind::Services),
+        false => (vec3(0.6 * size.x, 0.7 * size.y, 0.0), LabelKind::Aside),
+    };
+    Some(Label::new(pose.world(at), "Users submit here", kind))
 }
 
 /// Invites a newcomer to cut a wire. It goes below the right end of the main line, or below the replicas where that has no room.
@@ -243,6 +247,12 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
                 first.pose.world(vec3(-0.6, -0.2, 0.6)),
                 "Control plane (Raft replicas)",
                 LabelKind::Aside,
+            ),
+            // The users' wire runs down the left of the row, so this goes below it if there is room.
+            false if !scene.staging.is_low => Label::new(
+                scene.replicas[scene.replicas.len() / 2].pose.world(vec3(0.0, -0.13, 0.3)),
+                "Control plane (Raft replicas)",
+                LabelKind::Part,
             ),
             false => Label::new(
                 first.pose.world(TIMER.with_x(-0.75)),

@@ -31,8 +31,8 @@ use crate::layout::control::line_up;
 use crate::queries::has_new_term;
 use crate::reservation::first_reservation;
 use crate::scene_state::{
-    Animation, Feed, HeadReservation, Health, Kind, Message, Node, Phase, Rack, Run, SceneState,
-    ServiceState, Signal, Slot, Tint,
+    Animation, Feed, HeadReservation, Health, Kind, Message, Node, Phase, Rack, SceneState, ServiceState,
+    Signal, Slot, Tint,
 };
 use crate::services::services;
 use crate::staging::Staging;
@@ -113,7 +113,12 @@ impl SceneBuilder {
         animations.extend(self.losses(world, messages));
         let sent = self.pulses.sample(world);
         animations.extend(sent.into_iter().filter(|_| !messages).map(Animation::Sent));
-        let (staging, first_index) = (self.staging, control::first_index(world, self.staging));
+        // A job that has ended is nowhere in the picture, so its selection would only dim everything.
+        let selected_job = self.staging.selected_job.filter(|job| {
+            !world.cluster_state().job(*job).is_some_and(|job| matches!(job.state, JobState::Finished(_)))
+        });
+        let (staging, first_index) =
+            (Staging { selected_job, ..self.staging }, control::first_index(world, self.staging));
         self.stalls = world.stalls().collect();
         let of_gap =
             || self.gap.as_ref().map(|gap| gap.reservation.clone()).or_else(|| first_reservation(world));
@@ -145,7 +150,7 @@ impl SceneBuilder {
             has_gpus: world.fleet().has_gpus(),
             gpus_per_node: gpus_per_node(world),
             is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
-            network: if world.has_hidden_faults() { Network::default() } else { Network::of(world) },
+            network: Network::of(world),
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
             passes: reference.and_then(|from| passes(world, from)),

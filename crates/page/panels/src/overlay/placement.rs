@@ -22,6 +22,8 @@ const PER_SUBJECT_PIXEL: f32 = 40.0;
 /// Any place that leaves the subjects visible is better than one that doesn't.
 const FOR_HIDING_SUBJECT: f32 = 100_000.0;
 const PER_LINE_PIXEL: f32 = 12.0;
+/// In a scene lower than this, a line of the same length crosses more, so it costs more.
+const HIGH: f32 = 560.0;
 /// The cost of a leader line that crosses another subject, and so could be read as pointing at it.
 const PER_CROSSING: f32 = 400.0;
 /// The cost of a diagonal position. A label that lines up with its subject is easier to match with it.
@@ -68,6 +70,7 @@ impl Surroundings<'_> {
     pub(crate) fn place(&self, size: Vec2, subject: Rect, previous: Option<Slot>) -> Option<(Slot, Rect)> {
         let reach = subject.expand2(size + Vec2::splat(GAP + DISTANCES[DISTANCES.len() - 1]));
         let scenery: Vec<Rect> = self.scenery.iter().copied().filter(|rect| rect.intersects(reach)).collect();
+        let per_line_pixel = PER_LINE_PIXEL * (HIGH / self.within.height()).clamp(1.0, 2.0);
         let mut best: Option<(f32, Slot, Rect)> = None;
         for slot in DISTANCES
             .into_iter()
@@ -77,7 +80,7 @@ impl Surroundings<'_> {
             let [from, to] = leader_line(rect, subject);
             let moving = if previous == Some(slot) { 0.0 } else { FOR_MOVING };
             let diagonal = if slot.direction.abs().min_elem() > 0.0 { FOR_DIAGONAL } else { 0.0 };
-            let least = PER_LINE_PIXEL * from.distance(to) + moving + diagonal;
+            let least = per_line_pixel * from.distance(to) + moving + diagonal;
             if best.is_some_and(|(cost, ..)| cost <= least)
                 || self.labels.iter().any(|label| label.intersects(rect))
             {

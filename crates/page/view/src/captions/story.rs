@@ -5,6 +5,7 @@ use switchyard_actions::events::decisions;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::capitalised;
 use switchyard_controls::intent::{Intent, Tab};
+use switchyard_model::SimDuration;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, World};
 
 use super::caption::{Caption, LabLink, Offer, Shot, Topic};
@@ -13,6 +14,9 @@ use super::{
 };
 use crate::situation::{Context, Fact, Situation, Trouble};
 use crate::status::status;
+
+/// An action or an election is recent for this long.
+const RECENT: SimDuration = SimDuration::from_secs(60);
 
 /// Whether captions report this event, so that a screen reader needn't announce it separately.
 pub const fn covers(event: &Event) -> bool {
@@ -113,7 +117,7 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
         Fact::Slowed(part, job, traffic) => parts::slowed(world, *part, *job, traffic)?,
         Fact::Active(fault) => parts::active(world, fault)?,
         Fact::Backfill(on) => scheduling::backfill_set(world, *on),
-        Fact::Blocked => scheduling::blocked(world, now.gap.as_ref()?)?,
+        Fact::Blocked => scheduling::blocked(world, now)?,
         Fact::Backfilled(job) => scheduling::backfilled(world, now, *job)?,
         Fact::Reclaim(on) => queues::reclaim_set(*on),
         Fact::Policy(name) => scheduling::policy_set(world, name),
@@ -157,6 +161,8 @@ fn follow_action(
         Command::CrashNode(_) | Command::Partition(_) => caption.focus.shot = Shot::Cluster,
         _ => {}
     }
+    let last_change = now.control.outage.until.map_or(action.at, |until| until.max(action.at));
+    caption.focus.is_old = world.now().since(last_change) >= RECENT;
     caption.lab = lab_for(command);
 }
 

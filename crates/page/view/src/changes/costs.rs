@@ -1,6 +1,9 @@
 //! What each of the visitor's changes has cost. A figure that can still grow ends in "so far", and any other is final.
 
 use switchyard_actions::baseline::Effect;
+use switchyard_actions::resolve::has_power;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, unit, units_of};
 use switchyard_model::NodeId;
 use switchyard_sim::{Command, Intervention, NodeState, World};
 
@@ -13,11 +16,18 @@ pub struct ChangeCost {
     pub tone: Tone,
     /// Whether it is lost work or an outage, and not the result of a comparison.
     pub is_damage: bool,
+    /// The capacity that the fault keeps out of service, which is lost on top of the work.
+    pub capacity: Option<String>,
 }
 
 impl ChangeCost {
     fn new(text: String, tone: Tone, is_live: bool) -> Self {
-        ChangeCost { text: if is_live { text + " so far" } else { text }, tone, is_damage: false }
+        ChangeCost {
+            text: if is_live { text + " so far" } else { text },
+            tone,
+            is_damage: false,
+            capacity: None,
+        }
     }
 }
 
@@ -79,7 +89,36 @@ impl Costs<'_> {
             (None, None) if control.was_out_at(action.at) => "Scheduling was already paused".to_owned(),
             (None, None) => "No pause, no jobs lost".to_owned(),
         };
-        ChangeCost { is_damage: true, ..ChangeCost::new(text, tone, is_live) }
+        ChangeCost {
+            is_damage: true,
+            capacity: self.capacity(action, indexes),
+            ..ChangeCost::new(text, tone, is_live)
+        }
+    }
+
+    /// Such as `8 GPUs out of service for 8 min`, while a dead node or a broken part lasts.
+    fn capacity(self, action: &Intervention, indexes: &[usize]) -> Option<String> {
+        let (world, length) = (self.world, self.world.now().since(action.at));
+        let broken = action
+            .command
+            .fault()
+            .and_then(|(fault, _)| fault.part().filter(|_| world.visible_faults().has(&fault)));
+        let units = |one: &Disruption| {
+            let of_node = |node: &NodeId| match broken.and(world.fabric()) {
+                Some(fabric) => fabric.unusable(*node).len(),
+                None if one.ended.is_some() || has_power(world, Thing::Node(*node)) => 0,
+                None => world.fleet().node(*node).map_or(0, |node| units_of(world.fleet(), &node.capacity)),
+            };
+            one.nodes.iter().flatten().map(of_node).sum::<u32>()
+        };
+        let units: u32 = self.disruptions(indexes).map(units).sum();
+        (units > 0 && length.as_secs_f64() >= 60.0).then(|| {
+            format!(
+                "{} out of service for {}",
+                counted(units.into(), unit(world.fleet())),
+                whole_minutes(length)
+            )
+        })
     }
 
     fn compared(self, action: &Intervention) -> Option<ChangeCost> {

@@ -15,12 +15,14 @@ use switchyard_view::embed::Controls;
 
 use crate::harness::{Screen, Shown, attribute, show};
 
-pub(crate) const SIZES: [(f32, f32); 8] = [
+pub(crate) const SIZES: [(f32, f32); 10] = [
     (320.0, 568.0),
     (360.0, 640.0),
+    (390.0, 664.0),
     (390.0, 844.0),
     (640.0, 360.0),
     (800.0, 450.0),
+    (844.0, 390.0),
     (1_024.0, 768.0),
     (1_280.0, 720.0),
     (3_840.0, 2_160.0),

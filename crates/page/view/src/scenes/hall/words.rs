@@ -78,7 +78,8 @@ fn gpu_hours(job: &JobSpec, record: &DayRecord) -> String {
 }
 
 pub(super) fn catching_up(goal: SimTime, loss: [u64; 2]) -> Caption {
-    let title = format!("By {}, the run is expected to lose {}.", minute(goal, goal), range(loss));
+    let lost = if loss[1] < 5 { "less than 5 min".to_owned() } else { range(loss) };
+    let title = format!("By {}, the run is expected to lose {lost}.", minute(goal, goal));
     Caption::new(Topic::Today, title, "That is an estimate from a quick replay.")
 }
 
