@@ -33,6 +33,8 @@ const CANVAS = '#switchyard-canvas';
 const QUICK_TRIES = 4;
 /** A control stands still if it moves less than this between two updates. */
 const STILL_PIXELS = 3;
+/** In a lab, the page ignores a press that comes this soon after another one nearby. See web/shell/text/input.mjs. */
+const DOUBLE_CLICK = { milliseconds: 500, pixels: 5 };
 const MIN_SCENE_COVERAGE = 0.05;
 
 /**
@@ -91,6 +93,7 @@ export async function visitReady(t, { wait = true, ...options } = {}) {
 export class Visit {
   /** @type {Promise<CDPSession> | undefined} */
   #devtools;
+  #lastPress = { name: '', x: 0, y: 0, time: 0 };
 
   /**
    * @param {Page} page
@@ -349,7 +352,7 @@ export class Visit {
   async press(name, region, { wait = true } = {}) {
     if (wait) await this.untilLoaded();
     const [x, y] = await this.onPage(...(await this.locate(name, region, { hover: true })));
-    await this.page.mouse.click(x, y);
+    await this.#pressApart(name, x, y, () => this.page.mouse.click(x, y));
     await this.frames(4);
     await this.#assertClicked(name);
   }
@@ -360,8 +363,24 @@ export class Visit {
    */
   async tapControl(name) {
     await this.untilLoaded();
-    await this.tap(...(await this.locate(name)));
+    const [x, y] = await this.locate(name);
+    await this.#pressApart(name, x, y, () => this.tap(x, y));
     await this.#assertClicked(name);
+  }
+
+  /**
+   * On a fast machine, pressing a control that has just replaced another would count as a double-click.
+   * @param {string | RegExp} name
+   * @param {number} x
+   * @param {number} y
+   * @param {() => Promise<void>} press
+   */
+  async #pressApart(name, x, y, press) {
+    const last = this.#lastPress;
+    const isReplaced = last.name !== String(name) && Math.hypot(x - last.x, y - last.y) < DOUBLE_CLICK.pixels;
+    if (isReplaced) await this.page.waitForTimeout(Math.max(0, last.time + DOUBLE_CLICK.milliseconds - Date.now()));
+    await press();
+    this.#lastPress = { name: String(name), x, y, time: Date.now() };
   }
 
   /** @param {string | RegExp} name of the control that was last located */
