@@ -18,7 +18,6 @@ use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::daemons::{DaemonReport, trials};
 use switchyard_view::diagram::DiagramView;
-use switchyard_view::diagram::replicas::ReplicasView;
 use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
@@ -281,9 +280,6 @@ impl PageSources<'_> {
         }
         view.diagram =
             labs.view().and_then(|lab| DiagramView::of(lab, world, simulation.scene_builder.accounts()));
-        if let Some(slide) = presenter.caption(world.now()) {
-            view.diagram = ReplicasView::of_slide(world, &slide.focus).map(DiagramView::Replicas);
-        }
         if let Some(TabView::Compare(compare)) = &mut view.tab {
             *compare = details.comparison.view();
         }

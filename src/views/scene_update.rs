@@ -87,7 +87,6 @@ pub(super) fn update_scene(
     let staging = Attention {
         focus,
         things: &things,
-        shows_log: captions.shows_log,
         lab: labs.view(),
         hides_scheduler: observed.scene.hides_scheduler,
         has_details: page.details().is_some(),

@@ -2,15 +2,16 @@
 
 use bevy::math::Vec3;
 use switchyard_actions::thing::Thing;
+use switchyard_actions::wires::Wire;
 use switchyard_cluster3d::camera::Projection;
 use switchyard_panels::{Overlay, ScreenLabel};
 use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
-use switchyard_view::layout::control::wire;
 use switchyard_view::layout::labels::{Label, pile_label};
+use switchyard_view::layout::links;
 use switchyard_view::layout::pick::Bounds;
+use switchyard_view::layout::wires::is_on_floor;
 use switchyard_view::scene_notes::SceneNote;
-use switchyard_view::scene_state::{Role, SceneState};
-use switchyard_view::staging::Formation;
+use switchyard_view::scene_state::SceneState;
 
 use super::steady::Steady;
 use crate::state::display::OnPage;
@@ -35,16 +36,17 @@ impl Labeling<'_> {
     }
 
     pub(super) fn arrow(&mut self, from: Thing, to: Thing, tone: Tone) -> Option<()> {
-        let (start, end) = (self.find(Anchor::Thing(from))?, self.find(Anchor::Thing(to))?);
-        if let (Formation::Ring, Thing::Replica(from), Thing::Replica(to)) =
-            (self.scene.staging.formation, from, to)
-        {
-            let port = |id| self.projection.on_page(wire(self.scene, self.scene.replica(id)?)[1]);
-            let follower = if self.scene.replica(from)?.role == Role::Leader { end } else { start };
-            self.overlay.message_arrow([port(from)?, port(to)?], follower, tone);
-        } else {
-            self.overlay.arrow(start, end, tone);
+        let (Thing::Replica(from), Thing::Replica(to)) = (from, to) else {
+            self.overlay.arrow(self.find(Anchor::Thing(from))?, self.find(Anchor::Thing(to))?, tone);
+            return Some(());
+        };
+        // Only the close-up has room for the arrows between replicas.
+        if is_on_floor(self.scene) || self.scene.network.is_cut(Wire::Link(from, to)) {
+            return None;
         }
+        let [a, b, c, d] = links::curve(self.scene, self.scene.replica(from)?, self.scene.replica(to)?)
+            .map(|point| self.projection.on_page(point));
+        self.overlay.arrow_along([a?, b?, c?, d?], tone);
         Some(())
     }
 

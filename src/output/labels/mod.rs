@@ -108,7 +108,7 @@ fn draw(
     if capture.as_ref().is_some_and(|capture| !capture.has_captions()) {
         return Ok(());
     }
-    let is_on_replicas = matches!(focus.shot, Shot::ControlPlane | Shot::Logs);
+    let is_on_replicas = focus.shot == Shot::ControlPlane;
     drawn.labels = if is_on_replicas {
         Vec::new()
     } else {

@@ -59,7 +59,7 @@ pub(crate) struct Captions {
     /// Whether the visitor has opened or closed the action's strip. Otherwise, it follows the caption.
     strip: Option<bool>,
     /// Whether the Raft tab has brought the replicas forward.
-    pub(crate) shows_log: bool,
+    shows_log: bool,
 }
 
 impl Captions {

@@ -471,6 +471,8 @@ pub struct Message {
     pub to: Endpoint,
     /// The fraction of the distance traveled.
     pub progress: f32,
+    /// Whether a cut keeps it from arriving.
+    pub is_blocked: bool,
 }
 
 /// Something that is shown once, as a short animation.

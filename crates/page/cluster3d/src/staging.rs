@@ -8,10 +8,8 @@ use switchyard_model::{JobId, NodeId, RackId};
 pub enum Formation {
     #[default]
     Row,
-    /// One column for each side of a partition, so that the logs line up.
+    /// The close-up: one column for each side of a partition, so that the logs line up.
     Columns,
-    /// An upright ring in which each replica keeps its place, with room in the middle for their messages.
-    Ring,
 }
 
 /// Which parts of the scene are shown, and how they are arranged. The default is the first screen.
@@ -83,9 +81,8 @@ pub enum Pane {
 pub enum Shot {
     #[default]
     Cluster,
+    /// The close-up of the replicas.
     ControlPlane,
-    /// The replicas in one column for each side of a partition.
-    Logs,
     /// The racks from the first to the last of these, and nothing else.
     Racks(RackId, RackId),
     /// The whole cluster. A phone shows only this job, and the racks around this node.

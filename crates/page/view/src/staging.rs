@@ -31,8 +31,6 @@ pub struct Attention<'a> {
     /// The size of the scene, in logical pixels.
     pub room: Vec2,
     pub is_portrait: bool,
-    /// Whether the Raft tab has brought the replicas forward.
-    pub shows_log: bool,
 }
 
 impl Attention<'_> {
@@ -41,7 +39,7 @@ impl Attention<'_> {
         let has_replica =
             self.things.iter().chain(&self.focus.subjects).any(|thing| matches!(thing, Thing::Replica(_)));
         let needs_floor = has_replica
-            || matches!(self.focus.shot, Shot::ControlPlane | Shot::Logs)
+            || self.focus.shot == Shot::ControlPlane
             || usual.shows_gap
             || usual.pinned_job.is_some();
         match self
@@ -71,31 +69,24 @@ impl Attention<'_> {
                     .iter()
                     .any(|note| matches!(&note.anchor, Anchor::Thing(thing) if matches(thing)))
         };
+        let has_columns = focus.shot == Shot::ControlPlane;
         // Next to a diagram, the scene has room only for the racks.
-        let is_about_racks =
-            hides_scheduler && !has_details && !matches!(focus.shot, Shot::ControlPlane | Shot::Logs);
+        let is_about_racks = hides_scheduler && !has_details && !has_columns;
         let hides = |part| {
             is_about_racks || lab.is_some_and(|lab| lab.diagram.is_some() || lab.hidden.contains(&part))
         };
-        let has_columns = focus.shot == Shot::Logs || focus.shot == Shot::ControlPlane && is_narrow;
         let shows_all = has_details
             && !has_columns
             && lab.is_some_and(|lab| lab.hidden.is_empty() && lab.diagram.is_none());
         Staging {
-            formation: if self.shows_log && focus.shot == Shot::ControlPlane {
-                Formation::Ring
-            } else if has_columns {
-                Formation::Columns
-            } else {
-                Formation::Row
-            },
+            formation: if has_columns { Formation::Columns } else { Formation::Row },
             is_narrow,
             is_low: !is_portrait && (170.0..260.0).contains(&room.y) && room.x > 2.0 * room.y,
             has_large_queue: room.y < LOW && room.x > 1.7 * room.y && lab.is_none(),
             is_portrait,
             stacks_racks: is_portrait
                 && is_narrow
-                && room.y > room.x * if is_about_racks { 0.62 } else { 0.8 },
+                && room.y > room.x * if is_about_racks { 0.62 } else { 0.92 },
             stacks_few_racks: false,
             has_corner_button: self.has_all_controls
                 && lab.is_none()
@@ -114,18 +105,15 @@ impl Attention<'_> {
                 || focus.pinned_job.is_some()
                 || focus.has_strip() && room.y < LOW)
                 && !is_about(|thing| matches!(thing, Thing::Replica(_))),
-            hides_queue: has_columns
-                || focus.shot == Shot::ControlPlane
-                || hides(ScenePart::Queue)
-                || lab.is_some_and(|lab| lab.board.is_some()),
+            hides_queue: has_columns || hides(ScenePart::Queue) || lab.is_some_and(|lab| lab.board.is_some()),
             // A scene's own headline has no subject, and brings its own labels.
             labels_main_job: is_about_racks && (focus.notes.is_empty() || !focus.subjects.is_empty()),
             shows_services: shows_all
                 || lab.is_some_and(|lab| lab.investigation.is_some())
                 || is_about(|thing| matches!(thing, Thing::Storage | Thing::Accounting)),
             shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),
-            shows_pre_votes: has_details || lab.is_some(),
-            holds_conflict: lab.is_some() || matches!(focus.shot, Shot::ControlPlane | Shot::Logs),
+            shows_pre_votes: has_details || lab.is_some() || self.topic == Topic::LabStep,
+            holds_conflict: lab.is_some() || has_columns,
             shows_gap: focus.shows_gap,
             hides_reservation: !(has_details
                 || lab.is_some()

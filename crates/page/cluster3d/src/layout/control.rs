@@ -1,14 +1,12 @@
 //! Where the replicas stand, and where the timer and the log cells are on each one's front.
 
 use glam::{Vec2, Vec3, vec2, vec3};
-use switchyard_actions::wires::{Tap, Wire};
 
 use super::dimensions::{CROWN, REPLICA};
 use super::hall::Hall;
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::FloorPlan;
-use super::wires::Strand;
 use crate::scene_state::{Replica, Role, SceneState};
 use crate::staging::Formation;
 
@@ -27,8 +25,6 @@ const COLUMN_PITCH: f32 = 0.6;
 /// them.
 const COLUMNS_Z: f32 = 1.3;
 const Z_PER_LEVEL: f32 = 1.75;
-/// The height of one level of the ring, which leaves room for a crown.
-const RING_PITCH: f32 = 1.05;
 
 /// The middle of the timer ring, in a replica's own frame.
 pub const TIMER: Vec3 = vec3(-0.428, 0.19, REPLICA.z / 2.0 + 0.012);
@@ -69,29 +65,11 @@ pub fn row_pose(scene: &SceneState, position: f32) -> Pose {
     }
 }
 
-/// The first replica is on top, and the others follow clockwise.
-fn ring_pose(index: usize, count: usize) -> Pose {
-    let (level, lowest) = (index.min(count - index), count / 2);
-    let side = if index == 0 || 2 * index == count {
-        0.0
-    } else if 2 * index < count {
-        1.0
-    } else {
-        -1.0
-    };
-    let x = side * if level == lowest { 1.2 } else { 1.75 };
-    let z = COLUMNS_Z + Z_PER_LEVEL * (lowest as f32 * RING_PITCH / COLUMN_PITCH).max(1.0);
-    Pose { at: vec3(x, (lowest - level) as f32 * RING_PITCH, z), yaw: 0.0, scale: COLUMN_SCALE }
-}
-
 /// Where each replica belongs in the current formation.
 pub fn formation(scene: &SceneState) -> Vec<Pose> {
     let replicas = &scene.replicas;
     if scene.staging.formation == Formation::Row {
         return (0..replicas.len()).map(|index| row_pose(scene, index as f32)).collect();
-    }
-    if scene.staging.formation == Formation::Ring {
-        return (0..replicas.len()).map(|index| ring_pose(index, replicas.len())).collect();
     }
     // The leader goes on top, where there is room for its crown.
     let rank = |replica: &Replica| (!matches!(replica.role, Role::Leader | Role::StaleLeader), replica.id);
@@ -134,65 +112,4 @@ pub fn glide(scene: &mut SceneState, before: &SceneState, share: f32) -> bool {
         }
     }
     is_moving
-}
-
-/// In a close-up, both ends of the wire from a replica to the line that connects it with its neighbors.
-pub fn wire(scene: &SceneState, replica: &Replica) -> [Vec3; 2] {
-    let side = if replica.is_in_minority { 1.0 } else { -1.0 };
-    let ends = match scene.staging.formation {
-        // The lowest replicas connect at a back corner, so that no line crosses their fronts.
-        Formation::Ring if replica.pose.at.y < 0.1 => {
-            [REPLICA * vec3(-0.4 * replica.pose.at.x.clamp(-1.0, 1.0), 1.0, -0.5); 2]
-        }
-        Formation::Ring if replica.pose.at.x.abs() < 0.1 => [vec3(0.0, 0.0, TIMER.z); 2],
-        Formation::Ring => [TIMER.with_x(-replica.pose.at.x.signum() * REPLICA.x / 2.0); 2],
-        Formation::Row | Formation::Columns => [0.0, if scene.staging.is_narrow { 0.06 } else { 0.15 }]
-            .map(|x| TIMER.with_x(side * (REPLICA.x / 2.0 + x))),
-    };
-    ends.map(|end| replica.pose.world(end))
-}
-
-/// The middle of the edge that faces the other column.
-pub fn inner_edge(replica: &Replica) -> Vec3 {
-    replica.pose.world(TIMER.with_x(REPLICA.x * if replica.is_in_minority { -0.5 } else { 0.5 }))
-}
-
-/// The wires between the replicas in a close-up. The ring has one for each pair, and a column has one from each replica to the next.
-pub(super) fn links(scene: &SceneState) -> Vec<Strand> {
-    let (network, mut strands) = (&scene.network, Vec::new());
-    let side = |replica: &Replica| network.side_of(Tap::Replica(replica.id));
-    for (index, replica) in scene.replicas.iter().enumerate() {
-        let mut later = scene.replicas[index + 1..].iter();
-        let mut add = |wire: Wire, points: Vec<Vec3>| {
-            // The middle of the ring is where most links cross.
-            let gap = (matches!(wire, Wire::Link(..)) && network.is_cut(wire))
-                .then(|| points[0].lerp(points[1], 0.45));
-            strands.push(Strand { wire, points, side: side(replica), gap });
-        };
-        if scene.staging.formation == Formation::Ring {
-            for other in later.filter(|other| other.role != Role::Spare && replica.role != Role::Spare) {
-                add(Wire::Link(replica.id, other.id), [replica, other].map(|end| wire(scene, end)[1]).into());
-            }
-        } else {
-            let next = later
-                .find(|other| (side(other), other.is_in_minority) == (side(replica), replica.is_in_minority));
-            let points = wire(scene, replica).into_iter().chain(next.map(|next| wire(scene, next)[1]));
-            add(Wire::Drop(Tap::Replica(replica.id)), points.collect());
-        }
-    }
-    // After a partition has been repaired, the two columns are joined again.
-    let column = |is_in_minority| {
-        scene.replicas.iter().filter(move |replica| replica.is_in_minority == is_in_minority)
-    };
-    let top = |is_in_minority| column(is_in_minority).max_by(|a, b| a.pose.at.y.total_cmp(&b.pose.at.y));
-    let ends = top(false)
-        .zip(top(true))
-        .filter(|(_, right)| scene.staging.formation == Formation::Columns && !right.apart);
-    strands.extend(ends.map(|(left, right)| Strand {
-        wire: Wire::Main(column(true).map(|replica| Tap::Replica(replica.id)).collect()),
-        points: [left, right].map(inner_edge).into(),
-        side: 0,
-        gap: None,
-    }));
-    strands
 }

@@ -24,8 +24,6 @@ pub(super) fn roles(scene: &SceneState) -> impl Iterator<Item = Label> {
             String::new()
         };
         let (text, kind) = match replica.role {
-            // In the ring, the arrows of its messages need the room beside the crown.
-            Role::Leader if scene.staging.formation == Formation::Ring => return None,
             Role::Leader => (format!("Leader{term}"), LabelKind::Leader),
             Role::StaleLeader => (format!("Old leader{term}"), LabelKind::Replica),
             // Between two columns, only the top replicas have room for a label.

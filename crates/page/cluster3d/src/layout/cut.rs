@@ -86,7 +86,7 @@ pub fn walls(scene: &SceneState) -> Vec<Wall> {
                 height: 1.4,
             });
         }
-        Formation::Row | Formation::Columns | Formation::Ring => {}
+        Formation::Row | Formation::Columns => {}
     }
     walls
 }

@@ -15,6 +15,7 @@ use super::lane::{self, Lane};
 use super::nvl72;
 use super::parts::{boxes_of, rack_bounds};
 use super::pick::Bounds;
+use super::pose::Pose;
 use super::projection::{Projection, on_picture_plane};
 use super::racks::{FloorPlan, PlacedRack, placed_racks, spine_poses};
 use super::services::service_bounds;
@@ -70,9 +71,7 @@ fn fit_within(
 /// The view that a caption asks for.
 pub fn of_shot(scene: &SceneState, shot: Shot, free: Vec2, canvas_height: f32) -> View {
     match shot {
-        Shot::ControlPlane | Shot::Logs if !scene.replicas.is_empty() => {
-            control_plane(scene, free, canvas_height)
-        }
+        Shot::ControlPlane if !scene.replicas.is_empty() => control_plane(scene, free, canvas_height),
         Shot::Racks(first, last) => racks(scene, first, last, free, canvas_height),
         Shot::Node(_) if let Some(drawer) = Drawer::open(scene) => open_node(&drawer, free, canvas_height),
         Shot::Job(job, node)
@@ -171,13 +170,20 @@ pub fn pod(scene: &SceneState, pod: usize, free: Vec2, canvas_height: f32) -> Op
 fn control_plane(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let (side, top, bottom, pitch) = match scene.staging.formation {
         Formation::Row => (0.85, 3.4, -0.6, HOME_PITCH_DEG),
-        Formation::Columns if scene.staging.is_narrow => (0.75, 0.85, -0.3, 20.0),
-        Formation::Ring => (0.74, 1.05, -0.12, 20.0),
-        Formation::Columns => (0.9, 1.1, -0.24, 20.0),
+        Formation::Columns if scene.staging.is_narrow => (0.72, 0.85, -0.3, 20.0),
+        Formation::Columns => (0.82, 1.1, -0.24, 20.0),
     };
-    let corners = [vec3(-side, top, REPLICA.z / 2.0), vec3(side, bottom, REPLICA.z / 2.0)];
-    let points: Vec<Vec3> =
-        formation(scene).iter().flat_map(|pose| corners.map(|corner| pose.world(corner))).collect();
+    let poses = formation(scene);
+    // The links reach out on one side. The same room on the other side is for labels.
+    let height = poses.iter().map(|pose| pose.at.y).fold(0.0, f32::max);
+    let links = Vec3::X * super::links::reach(scene, height);
+    let corners = |pose: &Pose| {
+        [
+            pose.world(vec3(-side, top, REPLICA.z / 2.0)) - links,
+            pose.world(vec3(side, bottom, REPLICA.z / 2.0)) + links,
+        ]
+    };
+    let points: Vec<Vec3> = poses.iter().flat_map(corners).collect();
     fit(&points, 1.0, (0.0, pitch), free, canvas_height)
 }
 

@@ -21,6 +21,7 @@ mod label_tests;
 pub mod labels;
 pub mod lane;
 pub mod legacy_camera;
+pub mod links;
 pub mod nvl72;
 pub mod parts;
 pub mod paths;

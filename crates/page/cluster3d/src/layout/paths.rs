@@ -4,14 +4,14 @@ use glam::Vec3;
 use switchyard_actions::wires::racks_per_tap;
 use switchyard_sim::Endpoint;
 
-use super::control::{inner_edge, wire};
+use super::cut::{crossing, walls};
 use super::dimensions::{CABLE_SAG, REPLICA, SPINE};
 use super::lane::Lane;
+use super::links;
 use super::pose::Pose;
 use super::racks::node_face;
 use super::wires::{Wiring, is_on_floor, tap_of};
 use crate::scene_state::{Message, SceneState};
-use crate::staging::Formation;
 
 /// A sagging cable from `a` to `b`, with `steps` segments.
 pub fn cable(a: Vec3, b: Vec3, steps: usize) -> Vec<Vec3> {
@@ -48,35 +48,36 @@ fn end_at(scene: &SceneState, end: Endpoint) -> Option<Vec3> {
 pub struct Route {
     points: Vec<Vec3>,
     pub length: f32,
-    /// The share of it that lies before the first cut.
+    /// The share of it that a blocked message covers before it meets the cut.
     pub cut_at: Option<f32>,
 }
 
 impl Route {
     /// A message follows the wires where those are drawn. Otherwise it flies.
     pub fn of(scene: &SceneState, wiring: &Wiring, message: &Message) -> Option<Self> {
-        let Message { from, to, .. } = *message;
-        if is_on_floor(scene) {
+        let Message { from, to, is_blocked, .. } = *message;
+        let (route, cut_at) = if is_on_floor(scene) {
             let (points, gap) = wiring.route(tap_of(scene, from)?, tap_of(scene, to)?)?;
             // A node's message runs along the front of its rack.
             let [first, last] = [from, to].map(|end| {
                 end.node().and_then(|_| end_at(scene, end)).filter(|_| racks_per_tap(scene.racks.len()) == 1)
             });
             let route = Route::through(first.into_iter().chain(points).chain(last).collect());
-            return Some(Route { cut_at: gap.and_then(|gap| route.share_before(gap)), ..route });
-        }
-        let points: Vec<Vec3> = if let (Endpoint::Replica(from), Endpoint::Replica(to)) = (from, to) {
-            let ends = [scene.replica(from)?, scene.replica(to)?];
-            let crosses = scene.staging.formation == Formation::Columns
-                && ends[0].is_in_minority != ends[1].is_in_minority;
-            ends.map(|end| if crosses { inner_edge(end) } else { wire(scene, end)[1] + Vec3::Y * 0.03 })
-                .into()
+            let cut_at = gap.and_then(|gap| route.share_before(gap));
+            (route, cut_at)
         } else {
-            let (a, b) = (end_at(scene, from)?, end_at(scene, to)?);
-            let way = Way { a, b, bow: Vec3::Y * (0.1 + 0.09 * a.distance(b)) };
-            (0..=12_u8).map(|step| way.at(f32::from(step) / 12.0)).collect()
+            let points = if let (Endpoint::Replica(from), Endpoint::Replica(to)) = (from, to) {
+                links::points(scene, scene.replica(from)?, scene.replica(to)?)
+            } else {
+                let (a, b) = (end_at(scene, from)?, end_at(scene, to)?);
+                let way = Way { a, b, bow: Vec3::Y * (0.1 + 0.09 * a.distance(b)) };
+                (0..=12_u8).map(|step| way.at(f32::from(step) / 12.0)).collect()
+            };
+            let ends = (points[0], points[points.len() - 1]);
+            (Route::through(points), is_blocked.then(|| crossing(&walls(scene), ends.0, ends.1)).flatten())
         };
-        Some(Route::through(points))
+        // A cut link has its gap in the middle.
+        Some(Route { cut_at: is_blocked.then(|| cut_at.unwrap_or(0.5)), ..route })
     }
 
     fn through(points: Vec<Vec3>) -> Self {
@@ -94,9 +95,9 @@ impl Route {
         })
     }
 
-    /// The point at `t` from 0 to 1.
+    /// The point at `t` from 0 to 1. It never lies beyond the cut.
     pub fn at(&self, t: f32) -> Vec3 {
-        let mut left = t.max(0.0) * self.length;
+        let mut left = t.clamp(0.0, self.cut_at.unwrap_or(1.0)) * self.length;
         let reached = self.points.windows(2).find_map(|pair| {
             let step = left;
             left -= pair[0].distance(pair[1]);

@@ -66,7 +66,7 @@ fn in_a_partition_the_cells_of_each_side_line_up() {
     let mut scene = scene();
     scene.staging.formation = Formation::Columns;
     cut_off(&mut scene, 0, 0b01010);
-    let projection = projection(&home::of_shot(&scene, Shot::Logs, FREE, 720.0));
+    let projection = projection(&home::of_shot(&scene, Shot::ControlPlane, FREE, 720.0));
     let xs: Vec<i32> = scene
         .replicas
         .iter()
@@ -75,7 +75,8 @@ fn in_a_partition_the_cells_of_each_side_line_up() {
     assert_eq!(xs, [xs[0], xs[1], xs[0], xs[1], xs[0]]);
     let crosses = |from, to| {
         let [from, to] = [from, to].map(|id| Endpoint::Replica(ReplicaId(id)));
-        let message = Message { kind: Kind::Heartbeat, tint: Tint::Plain, from, to, progress: 0.0 };
+        let message =
+            Message { kind: Kind::Heartbeat, tint: Tint::Plain, from, to, progress: 0.0, is_blocked: false };
         let way = Route::of(&scene, &Wiring::of(&scene), &message)?;
         Some(cut::crossing(&cut::walls(&scene), way.at(0.0), way.at(1.0)).is_some())
     };

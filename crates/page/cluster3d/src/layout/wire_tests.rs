@@ -15,8 +15,9 @@ use super::pick::pick_at;
 use super::projection::Projection;
 use super::stroke::Targets;
 use super::wires::Wiring;
+use crate::layout::paths::Route;
 use crate::scene_builder::SceneBuilder;
-use crate::scene_state::SceneState;
+use crate::scene_state::{Kind, Message, SceneState, Tint};
 use crate::staging::{Formation, Staging};
 
 const DESKTOP: Vec2 = vec2(1_100.0, 700.0);
@@ -111,15 +112,33 @@ fn two_fenced_areas_that_can_talk_share_a_line_and_a_label() {
 }
 
 #[test]
-fn the_ring_has_a_link_for_each_pair() {
+fn the_close_up_has_a_link_for_each_pair() {
     let mut world = world(4, Vec::new(), 5);
     let link = Wire::Link(ReplicaId(0), ReplicaId(3));
     world.apply(link.cut(&world)).unwrap();
     let strands =
-        Wiring::of(&seen(&world, Staging { formation: Formation::Ring, ..Staging::default() }, DESKTOP).0)
+        Wiring::of(&seen(&world, Staging { formation: Formation::Columns, ..Staging::default() }, DESKTOP).0)
             .strands;
     assert_eq!(strands.len(), 10);
     assert!(strands.iter().all(|strand| strand.gap.is_some() == (strand.wire == link)));
+}
+
+#[test]
+fn no_message_gets_past_a_cut() {
+    let [a, d] = [0, 3].map(ReplicaId);
+    for wire in [Wire::Link(a, d), Wire::Drop(Tap::Replica(d))] {
+        let mut world = world(4, Vec::new(), 5);
+        world.apply(wire.cut(&world)).unwrap();
+        let (from, to) = (Endpoint::Replica(a), Endpoint::Replica(d));
+        let message =
+            Message { kind: Kind::Vote, tint: Tint::Plain, from, to, progress: 1.0, is_blocked: true };
+        for formation in [Formation::Row, Formation::Columns] {
+            let (scene, _) = seen(&world, Staging { formation, ..Staging::default() }, DESKTOP);
+            let end = |message| Route::of(&scene, &Wiring::of(&scene), &message).unwrap().at(1.0);
+            let shortfall = end(message).distance(end(Message { is_blocked: false, ..message }));
+            assert!(shortfall > 0.5, "{wire:?} in {formation:?}: {shortfall}");
+        }
+    }
 }
 
 #[test]

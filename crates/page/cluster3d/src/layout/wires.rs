@@ -7,7 +7,7 @@ use switchyard_actions::wires::{Tap, Taps, Wire, racks_per_tap};
 use switchyard_model::SharedSort;
 use switchyard_sim::Endpoint;
 
-use super::control::{links, row_pose};
+use super::control::row_pose;
 use super::dimensions::{CROWN, REPLICA};
 use super::hall::Hall;
 use super::lane::Lane;
@@ -172,7 +172,7 @@ impl Line {
 impl Wiring {
     pub fn of(scene: &SceneState) -> Self {
         if !is_on_floor(scene) {
-            return Wiring { strands: links(scene) };
+            return Wiring { strands: super::links::strands(scene) };
         }
         let (leads, network, z) = (leads(scene), &scene.network, main_line(scene));
         let x = |points: &[Vec3]| points[points.len() - 1].x;

@@ -35,6 +35,9 @@ pub(super) fn replicas(
 ) -> Vec<Replica> {
     let (quorum, replaced) = (Quorum::of(world), LogConflict::just_replaced(world));
     let stranded = LogConflict::stranded(world);
+    // Once a replica asks for real votes, a flag on those that only asked before would look like a tie.
+    let has_candidate =
+        world.voters().filter_map(SimReplica::raft).any(|raft| raft.status().role == RaftRole::Candidate);
     let replica = |replica: &SimReplica| {
         let (id, status) = (replica.id(), replica.raft().map(switchyard_raft::RawNode::status));
         let entry = |index| {
@@ -64,7 +67,7 @@ pub(super) fn replicas(
             shown.timer = 1.0 - status.election_elapsed as f32 / status.election_timeout.max(1) as f32;
             shown.role = match status.role {
                 RaftRole::Follower if status.membership.learners.contains(&status.id) => Role::Learner,
-                RaftRole::PreCandidate if staging.shows_pre_votes => Role::Candidate,
+                RaftRole::PreCandidate if staging.shows_pre_votes && !has_candidate => Role::Candidate,
                 RaftRole::Follower | RaftRole::PreCandidate => Role::Follower,
                 RaftRole::Candidate => Role::Candidate,
                 RaftRole::Leader if quorum == Quorum::Led(id) => Role::Leader,

@@ -274,7 +274,15 @@ impl SceneBuilder {
     fn message(&self, world: &World, flight: &Flight, progress: f32) -> Message {
         let job = flight.job.and_then(|job| world.cluster_state().job(job));
         let tint = job.map_or(Tint::Plain, |record| Tint::Job(self.color_of(world, record)));
-        Message { kind: kind(flight.kind), tint, from: flight.from, to: flight.to, progress }
+        let (from, to) = (flight.from, flight.to);
+        Message {
+            kind: kind(flight.kind),
+            tint,
+            from,
+            to,
+            progress,
+            is_blocked: world.network().is_cut(from, to),
+        }
     }
 
     fn losses(&mut self, world: &World, messages: bool) -> Vec<Animation> {

@@ -56,6 +56,15 @@ impl Sampler {
             .into_iter()
             .flatten()
             .filter(|(_, from, to)| from != to && !world.network().is_cut(*from, *to));
-        arrived.map(|(kind, from, to)| Message { kind, tint: Tint::Plain, from, to, progress: 0.0 }).collect()
+        arrived
+            .map(|(kind, from, to)| Message {
+                kind,
+                tint: Tint::Plain,
+                from,
+                to,
+                progress: 0.0,
+                is_blocked: false,
+            })
+            .collect()
     }
 }

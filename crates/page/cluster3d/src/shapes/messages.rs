@@ -7,7 +7,6 @@ use bevy::prelude::*;
 use switchyard_actions::wires::Network;
 use switchyard_sim::Endpoint;
 
-use crate::layout::cut::{crossing, walls};
 use crate::layout::hall::rack_scale;
 use crate::layout::paths::Route;
 use crate::layout::wires::{Wiring, is_on_floor, thickness};
@@ -165,12 +164,11 @@ fn lost(scene: &SceneState, begin: f32) -> Vec<Burst> {
     if !scene.animations.iter().any(is_lost) {
         return Vec::new();
     }
-    let (curtain, wiring) = (walls(scene), Wiring::of(scene));
+    let wiring = Wiring::of(scene);
     let burst = |animation: &Animation| {
         let Animation::Lost(message) = animation else { return None };
         let way = Route::of(scene, &wiring, message)?;
-        let progress =
-            way.cut_at.or_else(|| crossing(&curtain, way.at(0.0), way.at(1.0))).unwrap_or(message.progress);
+        let progress = way.cut_at.unwrap_or(message.progress);
         Some(Burst { way, progress: progress.clamp(0.05, 0.95), begin, scale: scale_of(scene, message) })
     };
     scene.animations.iter().filter_map(burst).collect()

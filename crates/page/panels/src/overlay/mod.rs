@@ -47,8 +47,6 @@ pub struct Overlay {
     inscribed: Vec<String>,
     /// How many more labels may point at something.
     remaining: usize,
-    /// The follower of each arrow between replicas, and the point on the arrow that gets its label.
-    arrows: Vec<(Rect, Rect)>,
     /// Where the notes were in the last frame.
     previous: Vec<(Anchor, Slot)>,
 }
@@ -78,7 +76,6 @@ impl Overlay {
             inscribed: Vec::new(),
             limit,
             remaining: limit,
-            arrows: Vec::new(),
             previous: ctx.data_mut(|data| data.remove_temp(Id::NULL)).unwrap_or_default(),
         }
     }

@@ -17,22 +17,26 @@ const PADDING: Vec2 = vec2(9.0, 4.0);
 const BALLOT: f32 = 16.0;
 /// A smaller scene has no room for a note's second line.
 const ROOMY: Vec2 = vec2(600.0, 320.0);
+const LOW: f32 = 400.0;
 
 impl Overlay {
+    /// An arrow down to the queue. It swings out to the left, around the replicas.
     pub fn arrow(&mut self, from: Rect, to: Rect, tone: Tone) {
-        let curve = paint_arrow(&self.painter, from, to, UiColors::of_context(self.painter.ctx()).tone(tone));
-        let around = |share, size| Rect::from_center_size(curve.sample(share), Vec2::splat(size));
-        self.subjects.extend((0..=24_u8).map(|step| around(f32::from(step) / 24.0, 12.0)));
+        let (start, end) =
+            (from.center_bottom() + vec2(0.0, 3.0), to.left_top() + vec2(-4.0, 0.25 * to.height()));
+        let drop = end.y - start.y;
+        let left = start.x.min(end.x - 1.5 * drop).max(0.0);
+        self.arrow_along(
+            [start, pos2(left, start.y + 0.3 * drop), pos2(left, end.y + 0.1 * drop), end],
+            tone,
+        );
     }
 
-    /// A straight arrow between two replicas in the ring. A note about `follower` goes beside the arrow.
-    pub fn message_arrow(&mut self, [from, to]: [Pos2; 2], follower: Rect, tone: Tone) {
-        let (start, end) = (from.lerp(to, 0.04), from.lerp(to, 0.96));
-        let color = UiColors::of_context(self.painter.ctx()).tone(tone);
-        paint_curve(&self.painter, [start, start, start.lerp(end, 0.5), end], color);
-        let around = |share, size| Rect::from_center_size(from.lerp(to, share), Vec2::splat(size));
-        self.arrows.push((follower, around(0.5, 4.0)));
-        self.subjects.extend((0..=24_u8).map(|step| around(f32::from(step) / 24.0, 6.0)));
+    /// An arrow along a cubic Bézier curve.
+    pub fn arrow_along(&mut self, points: [Pos2; 4], tone: Tone) {
+        let curve = paint_curve(&self.painter, points, UiColors::of_context(self.painter.ctx()).tone(tone));
+        let around = |share| Rect::from_center_size(curve.sample(share), Vec2::splat(12.0));
+        self.subjects.extend((0..=24_u8).map(|step| around(f32::from(step) / 24.0)));
     }
 
     /// Shows a note about `subject` if there is room for it, and returns its place.
@@ -41,10 +45,11 @@ impl Overlay {
             return None;
         }
         let (painter, colors) = (self.painter.clone(), UiColors::of_context(self.painter.ctx()));
-        let subject =
-            self.arrows.iter().find(|(from, _)| *from == subject).map_or(subject, |(_, arrow)| *arrow);
         let width = (self.free.width() - 32.0).min(300.0);
-        let title = text_size(painter.ctx(), &note.text, strong_font(14.0), width);
+        // A wide, low scene has room for only one line above the racks.
+        let is_flat = self.free.width() >= ROOMY.x && self.free.height() < LOW;
+        let heading = if is_flat { note.text.replace('\n', " ") } else { note.text.clone() };
+        let title = text_size(painter.ctx(), &heading, strong_font(14.0), width);
         let detail =
             Some(detail).filter(|detail| !detail.is_empty() && (self.free.size() - ROOMY).min_elem() >= 0.0);
         let below = detail
@@ -63,7 +68,7 @@ impl Overlay {
             painter.circle(line[1], 2.5, colors.backdrop, Stroke::new(1.2, ink));
         }
         let ballots = (0..needed).map(|vote| text(if vote < votes { "i.cast" } else { "i" }, ""));
-        let words = group("div", [text("b", &note.text)]).with(detail.map(|detail| text("p", detail)));
+        let words = group("div", [text("b", heading)]).with(detail.map(|detail| text("p", detail)));
         label_scene(
             painter.ctx(),
             rect,
@@ -99,30 +104,6 @@ impl Overlay {
             rect
         })
     }
-}
-
-fn leads_down(from: Rect, to: Rect) -> bool {
-    to.top() > from.bottom()
-}
-
-/// An arrow between neighbors arches over them. One that leads down to the queue swings out to the left, around the replicas.
-fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> CubicBezierShape {
-    let points: [Pos2; 4] = if leads_down(from, to) {
-        let (start, end) =
-            (from.center_bottom() + vec2(0.0, 3.0), to.left_top() + vec2(-4.0, 0.25 * to.height()));
-        let drop = end.y - start.y;
-        let left = start.x.min(end.x - 1.5 * drop).max(0.0);
-        [start, pos2(left, start.y + 0.3 * drop), pos2(left, end.y + 0.1 * drop), end]
-    } else {
-        let side = (from.center().x - to.center().x).signum();
-        let (start, end) = (
-            from.center_top() + vec2(0.0, 0.2 * from.height()),
-            to.center_top() + vec2(0.5 * side * to.width(), 0.25 * to.height()),
-        );
-        let lift = vec2(0.0, -0.25 * (end.x - start.x).abs());
-        [start, start.lerp(end, 0.25) + lift, start.lerp(end, 0.75) + lift, end]
-    };
-    paint_curve(painter, points, color)
 }
 
 fn paint_curve(painter: &Painter, points: [Pos2; 4], color: Color32) -> CubicBezierShape {

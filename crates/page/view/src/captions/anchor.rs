@@ -55,17 +55,18 @@ pub fn inscribed_bounds(scene: &SceneState) -> Vec<Bounds> {
     scene.replicas.iter().map(replica_bounds).chain(dead).collect()
 }
 
-/// A thin box along each stretch of wire while the network is split, since the wires then show who can talk to whom.
+/// A thin box along each stretch of wire that shows who can talk to whom: in a close-up, and while the network is split.
 pub fn wire_bounds(scene: &SceneState) -> Vec<Bounds> {
+    let is_close_up = !is_on_floor(scene);
     let strands =
-        if scene.network.is_split() && is_on_floor(scene) { Wiring::of(scene).strands } else { Vec::new() };
+        if is_close_up || scene.network.is_split() { Wiring::of(scene).strands } else { Vec::new() };
     let stretches = strands
         .iter()
         .flat_map(|strand| strand.points.windows(2))
-        .filter(|ends| ends[0].y.max(ends[1].y) < 0.1);
+        .filter(|ends| is_close_up || ends[0].y.max(ends[1].y) < 0.1);
     stretches
         .map(|ends| Bounds {
-            pose: Pose::upright(ends[0].midpoint(ends[1])),
+            pose: Pose::upright(ends[0].midpoint(ends[1]).with_y(ends[0].y.min(ends[1].y))),
             size: (ends[0] - ends[1]).abs() + 0.06,
         })
         .collect()

@@ -5,7 +5,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, grouped, listed};
 use switchyard_model::ReplicaId;
 use switchyard_raft::{Role, Status};
-use switchyard_sim::{Endpoint, Replica, World, replica_of};
+use switchyard_sim::{Replica, World, replica_of};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic, replicas};
 use super::{logs, recovery};
@@ -31,24 +31,14 @@ pub(crate) fn tally(world: &World, candidate: &Status, mut notes: Vec<Note>) -> 
     let votes = arrows.len() + 1;
     let note = Note::at(Thing::Replica(id), Tone::Good, format!("{} so far", counted(votes as u64, "vote")));
     notes.insert(0, Note { votes: Some((votes, needed)), ..note });
-    let focus = control_plane(world, notes);
-    // In a column, arrows would cross the logs.
-    if focus.shot == Shot::Logs { focus } else { Focus { arrows, ..focus } }
+    Focus { arrows, ..control_plane(world, notes) }
 }
 
-/// Frames the control plane. During a partition, it lines up the logs and points at the entry that can't commit.
+/// Frames the control plane. During a partition, it points at the entry that can't commit.
 pub(crate) fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
     let all: Vec<ReplicaId> = world.replicas().iter().map(Replica::id).collect();
-    let is_split = all
-        .windows(2)
-        .any(|pair| world.network().separates(Endpoint::Replica(pair[0]), Endpoint::Replica(pair[1])));
     notes.extend(logs::stranded_note(world));
-    Focus {
-        subjects: replicas(&all),
-        notes,
-        shot: if is_split { Shot::Logs } else { Shot::ControlPlane },
-        ..Focus::default()
-    }
+    Focus { subjects: replicas(&all), notes, shot: Shot::ControlPlane, ..Focus::default() }
 }
 
 pub(super) fn no_heartbeats(world: &World, now: &Situation) -> Caption {

@@ -4,7 +4,7 @@ use switchyard_actions::entry::EntryLabel;
 use switchyard_model::ReplicaId;
 use switchyard_sim::World;
 
-use super::caption::{Anchor, Caption, Focus, Note, Shot, Tone, Topic};
+use super::caption::{Anchor, Caption, Note, Tone, Topic};
 use super::election::{control_plane, letters};
 use crate::log_conflict::LogConflict;
 use crate::situation::majority;
@@ -28,17 +28,13 @@ pub(super) fn stranded_note(world: &World) -> Option<Note> {
     note(world, &conflict, Tone::Bad, text)
 }
 
-fn focus(world: &World, notes: Vec<Note>) -> Focus {
-    Focus { shot: Shot::Logs, ..control_plane(world, notes) }
-}
-
 pub(super) fn differ(world: &World) -> Caption {
     Caption::new(
         Topic::Healing,
         "The network is repaired, but the logs disagree.",
         "The new leader's log wins.",
     )
-    .pointing(focus(world, Vec::new()))
+    .pointing(control_plane(world, Vec::new()))
 }
 
 pub(crate) fn replaced(world: &World, conflict: &LogConflict) -> Caption {
@@ -49,5 +45,5 @@ pub(crate) fn replaced(world: &World, conflict: &LogConflict) -> Caption {
         return caption;
     }
     let note = note(world, conflict, Tone::Good, "The leader's entry took its place.".to_owned());
-    caption.pointing(focus(world, Vec::from_iter(note)))
+    caption.pointing(control_plane(world, Vec::from_iter(note)))
 }

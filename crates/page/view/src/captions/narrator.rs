@@ -20,7 +20,7 @@ impl Narrator {
     pub fn update(&mut self, caption: Caption, interrupts: bool, played_secs: Option<f64>) -> bool {
         let is_new = interrupts || caption.topic != self.shown.topic;
         let secs = if is_new { 0.0 } else { self.secs + played_secs.unwrap_or(0.0) };
-        let is_on_replicas = matches!(caption.focus.shot, Shot::ControlPlane | Shot::Logs);
+        let is_on_replicas = caption.focus.shot == Shot::ControlPlane;
         let replica_secs = match (is_on_replicas, caption.focus.secs) {
             (true, Some(limit)) if caption.focus.is_old && (interrupts || self.replica_secs <= 0.0) => limit,
             _ if interrupts => 0.0,

@@ -48,34 +48,18 @@ pub struct LogView {
 }
 
 impl LogView {
-    /// A demonstration has no job of the visitor's, so it follows the entry on which the logs disagree.
-    pub(super) fn of(world: &World, is_demonstration: bool) -> Self {
+    pub(super) fn of(world: &World) -> Self {
         let raft = RaftView::of(world);
         let is_job = |cell: &Cell| matches!(cell, Cell::Entry { word: SUBMISSION, .. });
-        let job = raft
-            .rows
-            .iter()
-            .filter_map(|row| row.cells.iter().rposition(is_job))
-            .max()
-            .filter(|_| !is_demonstration);
+        let job = raft.rows.iter().filter_map(|row| row.cells.iter().rposition(is_job)).max();
         // The rows hold still when the job is overwritten. Without a job, the second column is where the next entry will go.
-        let replaced = if is_demonstration {
-            LogConflict::just_replaced(world)
-        } else {
-            LogConflict::replaced(world, SimTime::ZERO).filter(|_| job.is_none())
-        };
-        let conflict = is_demonstration.then(|| LogConflict::stranded(world)).flatten();
-        let index = conflict
-            .as_ref()
-            .or(replaced.as_ref())
-            .map(|old| old.index)
-            .or(is_demonstration.then_some(raft.committed + 1));
+        let replaced = LogConflict::replaced(world, SimTime::ZERO).filter(|_| job.is_none());
+        let index = replaced.as_ref().map(|old| old.index);
         let column = index.and_then(|index| index.checked_sub(raft.first)).map(|column| column as usize);
         let first = job.or(column).unwrap_or(raft.columns).saturating_sub(1);
         let entry = |cell: Option<&Cell>| {
             let Cell::Entry { term, word, safety } = *cell? else { return None };
             let label = match word {
-                SUBMISSION if is_demonstration => "New job",
                 SUBMISSION => "Your job",
                 NO_OP => "Empty entry",
                 START => "Job starts",

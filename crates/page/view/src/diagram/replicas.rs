@@ -1,7 +1,6 @@
 //! The replicas: their roles, timers and votes, the messages between them, and where the network is partitioned.
 
 use switchyard_actions::quorum::are_connected;
-use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
 use switchyard_drawing::Color;
 use switchyard_drawing::raft::{self, Content, Diagram, Group, Message};
@@ -11,7 +10,6 @@ use switchyard_raft::Role;
 use switchyard_sim::{Endpoint, MessageKind, Replica, World};
 
 use super::log::LogView;
-use crate::captions::{Anchor, Focus, Shot, Tone};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReplicasView {
@@ -23,10 +21,7 @@ pub struct ReplicasView {
 
 impl ReplicasView {
     pub(super) fn of(world: &World, has_log: bool) -> Self {
-        Self::with_log(world, has_log.then(|| LogView::of(world, false)))
-    }
-
-    fn with_log(world: &World, log: Option<LogView>) -> Self {
+        let log = has_log.then(|| LogView::of(world));
         let (all, voters) = (world.replicas(), world.voters().count());
         let needed = voters / 2 + 1;
         let logs = log.as_ref().map(LogView::diagram).unwrap_or_default();
@@ -53,7 +48,10 @@ impl ReplicasView {
                 log: logs.replicas.get(replica.id().index()).map(|row| row.log.clone()).unwrap_or_default(),
             }
         };
-        let messages = world.raft_flights().into_iter().filter_map(|(flight, _)| {
+        // An arrow would suggest that a message gets through the partition.
+        let flights = world.raft_flights().into_iter();
+        let arriving = flights.filter(|(flight, _)| !world.network().is_cut(flight.from, flight.to));
+        let messages = arriving.filter_map(|(flight, _)| {
             let (Endpoint::Replica(from), Endpoint::Replica(to)) = (flight.from, flight.to) else {
                 return None;
             };
@@ -98,23 +96,6 @@ impl ReplicasView {
             jobs: format!("{} running, {waiting} not yet accepted", counted(running.len() as u64, "job")),
             log,
         }
-    }
-
-    /// The diagram for a demonstration's slide about the control plane, with the slide's notes on its replicas.
-    pub fn of_slide(world: &World, focus: &Focus) -> Option<Self> {
-        if !matches!(focus.shot, Shot::ControlPlane | Shot::Logs) {
-            return None;
-        }
-        let mut view = Self::with_log(world, (focus.shot == Shot::Logs).then(|| LogView::of(world, true)));
-        for note in focus.notes.iter().filter(|note| note.votes.is_none()) {
-            if let Anchor::Thing(Thing::Replica(id)) = note.anchor
-                && let Some(replica) = view.diagram.replicas.get_mut(id.index())
-            {
-                replica.remark =
-                    Some((note.text.clone(), if note.tone == Tone::Good { Color::Good } else { Color::Ink }));
-            }
-        }
-        Some(view)
     }
 
     /// A text description for screen readers.

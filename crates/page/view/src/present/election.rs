@@ -25,9 +25,6 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
     let ControlPlane { deciders: side, cut_off, .. } = ControlPlane::of(world);
     let apart: Vec<String> = cut_off.iter().map(|id| id.letter().to_string()).collect();
     let slide = |world: &World, phase, sentence, mut focus: Focus| {
-        if !apart.is_empty() {
-            focus.shot = Shot::Logs;
-        }
         let term = side.iter().filter_map(|id| Some(status_of(world, *id)?.term)).max();
         let subject = if apart.is_empty() { "Raft leader election" } else { "Network partition" };
         let subject = format!("{subject}, term {}", term.unwrap_or_default());

@@ -19,7 +19,7 @@ pub(super) fn slides(mut ahead: Ahead, minority: &[String]) -> Option<[Slide; 2]
     let at = ahead.world.now() + PAUSE;
     let Quorum::Led(leader) = Quorum::of(ahead.run_until(at)?) else { return None };
     ahead.world.apply(Command::Heal).ok()?;
-    let logs = |world: &World| Focus { shot: Shot::Logs, ..control_plane(world, Vec::new()) };
+    let logs = |world: &World| control_plane(world, Vec::new());
     let (problem, repair) = match LogConflict::stranded(&ahead.world) {
         Some(LogConflict { index, .. }) => {
             (format!("the logs differ at entry {index}"), format!("replaces their uncommitted entry {index}"))

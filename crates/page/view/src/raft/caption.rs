@@ -9,7 +9,7 @@ use crate::captions::{Caption, Focus, Note, Shot, Tone, Topic, control_plane};
 
 /// Turns the scene to the replicas. A caption that is about them already keeps its labels.
 pub fn bring_replicas_forward(world: &World, focus: &mut Focus) {
-    if !matches!(focus.shot, Shot::ControlPlane | Shot::Logs) {
+    if focus.shot != Shot::ControlPlane {
         *focus = control_plane(world, Vec::new());
     }
     focus.secs = None;
@@ -19,11 +19,10 @@ impl LogTable {
     /// Describes the selected entry, and points at the messages that carry it.
     pub fn caption(&self, world: &World) -> Option<Caption> {
         let (row, flights) = (self.entries.get(self.subject?)?, world.raft_flights());
-        let transfers = Vec::from_iter(flights.iter().filter_map(|(_, message)| row.transfer(message)));
+        let arriving = flights.iter().filter(|(flight, _)| !world.network().is_cut(flight.from, flight.to));
+        let transfers = Vec::from_iter(arriving.filter_map(|(_, message)| row.transfer(message)));
         let mut focus = control_plane(world, Vec::new());
-        // During a partition, the replicas are stacked too closely for arrows.
-        for &Transfer { from, to, is_reply } in transfers.iter().filter(|_| focus.shot == Shot::ControlPlane)
-        {
+        for &Transfer { from, to, is_reply } in &transfers {
             let tone = if is_reply { Tone::Good } else { Tone::Plain };
             focus.arrows.push((Thing::Replica(from), Thing::Replica(to), tone));
         }

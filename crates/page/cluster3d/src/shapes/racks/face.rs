@@ -146,8 +146,8 @@ impl NodeFace<'_> {
 
     fn material(&self, run: Run) -> MaterialId {
         let is_awaited = self.rack.lights_reserved_nodes && self.node.kept_for().is_some();
-        let is_dimmed = self.rack.is_dimmed
-            || !is_awaited && !self.rack.spotlight.is_empty() && !self.rack.spotlight.contains(&run.job);
+        let is_dimmed =
+            !is_awaited && !self.rack.spotlight.is_empty() && !self.rack.spotlight.contains(&run.job);
         if is_dimmed {
             MaterialId::Dimmed(run.color)
         } else if self.rack.fades_work {

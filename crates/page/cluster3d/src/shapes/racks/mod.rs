@@ -27,7 +27,6 @@ use crate::palette::MaterialId;
 use crate::render::{Picture, Zone};
 use crate::scene_hardware::{Build, Condition, Instance};
 use crate::scene_state::{Health, Node, Rack, Run, SceneState, Slot};
-use crate::staging::Formation;
 
 /// How long a GPU takes to fill and to drain, and a dead node to slide out, in seconds.
 const RISE: f32 = 0.26;
@@ -68,8 +67,6 @@ struct Drawn {
     /// The jobs in the spotlight, if any. The others are dimmed.
     spotlight: Vec<JobId>,
     fades_work: bool,
-    /// Whether the rack is only the background of the replicas.
-    is_dimmed: bool,
     lights_reserved_nodes: bool,
     /// Whether the traffic cones are drawn smaller. In a close-up, a cone of the usual size would hide the GPUs.
     has_small_cones: bool,
@@ -113,7 +110,6 @@ impl Drawn {
             ]
             .concat(),
             fades_work: scene.fades_work(),
-            is_dimmed: scene.staging.formation == Formation::Ring,
             lights_reserved_nodes: scene.staging.lights_reserved_nodes,
             has_small_cones: scene.staging.is_close_up,
             open: around.open.filter(is_here),
