@@ -39,8 +39,8 @@ use switchyard_controls::location::Navigate;
 use switchyard_controls::scenes::{OpenScene, Worlds};
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
-use switchyard_model::SimTime;
-use switchyard_sim::World as SimWorld;
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_sim::{Intervention, World as SimWorld};
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
 
@@ -162,6 +162,14 @@ impl Simulation {
     /// Takes back the visitor's last action. Returns whether there was one.
     pub(crate) fn undo(&mut self) -> bool {
         undo(&mut self.timeline, &self.source.scenario)
+    }
+
+    /// Commands of one instant are undone together, so this moves on if there has already been one now.
+    pub(crate) fn begin_separate_action(&mut self) {
+        let now = self.world().now();
+        if self.world().interventions().last().is_some_and(|last| last.at == now) {
+            self.timeline.run_until(now + SimDuration::from_micros(1_000), u64::MAX, 0.0);
+        }
     }
 
     /// Goes forward to `at` and applies a command there, unless the run already has it.

@@ -5,6 +5,7 @@ use bevy::prelude::*;
 use switchyard_actions::pace;
 use switchyard_controls::intent::{Intent, LabIntent, PresentIntent};
 use switchyard_controls::location::Navigate;
+use switchyard_controls::scenes::Scene;
 use switchyard_link::Presentation;
 use switchyard_model::SimTime;
 use switchyard_view::announce::Topic;
@@ -18,6 +19,7 @@ use crate::features::labs::Labs;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::EguiContext;
 use crate::state::display::Observed;
+use crate::state::link::Opener;
 use crate::state::messages::{Announce, IntentMessage, Notice};
 use crate::state::page::{Navigator, Page};
 
@@ -218,7 +220,7 @@ fn steer(
     mut presenter: ResMut<Presenter>,
     mut simulation: ResMut<Simulation>,
     mut notices: MessageWriter<Notice>,
-    mut intents: MessageWriter<IntentMessage>,
+    (mut intents, mut opener): (MessageWriter<IntentMessage>, NonSendMut<Opener>),
 ) {
     let requested = presenter.requested.take();
     if requested.is_some() {
@@ -230,6 +232,8 @@ fn steer(
         None
     };
     for intent in linked.iter().chain(requests.read().map(|Routed(intent)| intent)) {
+        // A selection has the caption until the talk goes on, and a demonstration's action would apply to it.
+        intents.write(IntentMessage(Intent::Select(None)));
         let index = match intent {
             PresentIntent::Start(index) => *index,
             PresentIntent::Phase(phase) => {
@@ -245,12 +249,19 @@ fn steer(
             }
         };
         let Some((_, demonstration)) = DEMONSTRATIONS.get(index) else { continue };
+        if simulation.is_covered() {
+            // Figure 8 has no cluster, so the demonstration starts on the first screen.
+            let link =
+                format!("{}&present={}", Scene::HOME.link(), Presentation::Demonstration(index).name());
+            notices.write_batch(opener.open(&link).err().map(|refusal| Notice(refusal.message)));
+            continue;
+        }
         presenter.end(&mut simulation);
         (presenter.next, presenter.starting) = ((index + 1) % DEMONSTRATIONS.len(), Some(index));
         match demonstration {
             Demonstration::Action(action) => {
-                // These actions would apply to the selection, if there were one.
-                intents.write_batch([Intent::Select(None), action.clone()].map(IntentMessage));
+                simulation.begin_separate_action();
+                intents.write(IntentMessage(action.clone()));
             }
             Demonstration::Figures(slides) => match slides(simulation.world()) {
                 Some(slides) => presenter.begin(slides, &mut simulation, false),

@@ -16,6 +16,7 @@ mod navigation;
 mod navigation_laws;
 mod opening;
 mod pointing;
+mod present;
 mod random_actions;
 mod recorded;
 #[path = "../../crates/page/panels/tests/panels/harness/rooms.rs"]

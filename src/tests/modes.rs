@@ -1,19 +1,15 @@
 //! Entering and leaving each mode.
 
 use switchyard_actions::thing::Thing;
-use switchyard_controls::intent::{
-    ClusterBuilderIntent, ForecastIntent, Intent, LabIntent, PresentIntent, Tab,
-};
+use switchyard_controls::intent::{ClusterBuilderIntent, ForecastIntent, Intent, LabIntent, Tab};
 use switchyard_controls::location::Tool;
 use switchyard_controls::scenes::Scene;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
 use switchyard_view::forecast::{Change, ChangeKind};
-use switchyard_view::present::PresentView;
 
 use super::fake_browser::{FakeBrowser, running_workers};
 use super::{TestApp, in_new_tab};
-use crate::features::present::Presenter;
 
 fn in_lab() -> TestApp {
     let mut app = TestApp::paused();
@@ -66,36 +62,6 @@ fn an_incident_ends_when_another_run_starts() {
     app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);
     app.frame();
     assert!(app.state()["incident"].is_null());
-}
-
-fn has_slides(app: &TestApp) -> bool {
-    !matches!(app.app.world().resource::<Presenter>().view(), PresentView::Choice { .. })
-}
-
-#[test]
-fn presenting_closes_details_and_turns_an_action_into_slides() {
-    let mut app = TestApp::paused();
-    // Next arrives before the mode is on, so it must not start a demonstration later.
-    app.act([Intent::OpenTab(Tab::Raft), Intent::Present(PresentIntent::Next), Intent::ToggleProjector]);
-    app.frame();
-    assert_eq!(app.page().details(), None);
-    assert!(!has_slides(&app));
-
-    app.act([Intent::KillLeader]);
-    assert!(has_slides(&app));
-
-    app.act([Intent::ToggleProjector]);
-    app.frame();
-    assert!(!has_slides(&app));
-}
-
-#[test]
-fn a_demonstration_acts_in_the_frame_that_starts_it() {
-    let mut app = TestApp::paused();
-    app.act([Intent::ToggleProjector]);
-    app.act([Intent::Present(PresentIntent::Next)]);
-    assert_eq!(app.simulation().world().interventions().len(), 1);
-    assert!(has_slides(&app));
 }
 
 #[test]

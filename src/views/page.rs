@@ -179,6 +179,7 @@ impl PageSources<'_> {
             },
             lab: None,
             diagram: None,
+            present: None,
             form: page.layers().form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
             legend: LegendView {
                 marks: marks_of(&scene.0),
@@ -273,6 +274,7 @@ impl PageSources<'_> {
         view.bar.can_check = simulation.source.has_recorded_waits();
         // The caption can change while the rest of the view doesn't.
         view.scene.controls.clone_from(&scene_view.controls);
+        view.present = self.page.presentation().map(|_| presenter.view());
         view.choose_gold(self.captions.shown());
         view.baseline_progress = baseline.progress();
         if view.lab.as_ref() != labs.view() {

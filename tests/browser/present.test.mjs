@@ -27,16 +27,16 @@ test('Present enlarges the page, and a clicker goes through an election in both 
   await visited.press('Leader election');
   await visited.untilCaption(/is down/);
   const box = await visited.page.getByRole('button', { name: 'Next', exact: true }).boundingBox();
-  assert.equal(Math.round(box?.height ?? 0), 73);
+  assert.equal(Math.round(box?.height ?? 0), 60);
 
   const timers = await turn(visited, 'PageDown', /timer is random/);
   await turn(visited, 'ArrowRight', /times out/);
   await turn(visited, 'PageUp', /timer is random/);
   // The key that ends a blank screen does nothing else.
   await visited.key('b');
-  await visited.page.locator('.slide').waitFor({ state: 'hidden' });
+  await visited.page.locator('.slide-bar').waitFor({ state: 'hidden' });
   await visited.key('PageDown');
-  await visited.page.locator('.slide').waitFor();
+  await visited.page.locator('.slide-bar').waitFor();
   const again = await visited.state();
   assert.deepEqual([again.digest, again.playing], [timers.digest, false]);
 
@@ -48,6 +48,36 @@ test('Present enlarges the page, and a clicker goes through an election in both 
   assertNoErrors(visited);
 });
 
+test('three questions are answered without leaving Present', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=2&scene=cluster&workload=level&t=12min&paused=1&present=menu' });
+  /** An action in a pause has phases, and leaving them would cancel the stop. @param {number} secs */
+  async function playTo(secs) {
+    await visited.act('play');
+    await visited.page.locator('.slide-bar').waitFor({ state: 'hidden' });
+    await visited.runTo(secs);
+  }
+  await visited.press('Kill a node');
+  await visited.untilCaption(/n13/);
+  await playTo(1110);
+  await visited.untilText(/8\.9 GPU-hours lost/, 'Metrics');
+  await visited.press('30 s');
+  await visited.untilText(/6\.5 GPU-hours lost/, 'Metrics');
+
+  await visited.press(/^Cluster/);
+  await visited.press('Scheduler: Kubernetes');
+  await visited.press('Close');
+  await visited.runTo(1120);
+  await visited.untilCaption(/^Kubernetes now places/);
+  assert.equal(await visited.page.locator('.slide-bar').count(), 0);
+
+  for (const replica of [0, 1, 2]) await visited.act({ kill: { replica } });
+  await playTo(1400);
+  await visited.untilText(/no quorum.*without a leader/s, 'What is happening');
+  await visited.press('Details');
+  for (const control of ['Demos', 'Exit', 'Timeline']) await visited.locate(control);
+  assertNoErrors(visited);
+});
+
 test("the lesson plans' links open what they name, and the partition heals", async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=cluster&present=partition' });
   await visited.untilCaption(/Leader D is cut off/);
@@ -56,7 +86,7 @@ test("the lesson plans' links open what they name, and the partition heals", asy
   await turn(visited, 'PageDown', /logs differ/);
   await turn(visited, 'PageDown', /D and E follow ., whose log replaces their uncommitted entry/);
   await visited.key('PageDown');
-  await visited.locate('Demos');
+  await visited.page.locator('.slide-bar').waitFor({ state: 'hidden' });
   assert.doesNotMatch(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), /&[iz]=/);
 
   const plans = await Promise.all(['raft', 'scheduling'].map((name) => readFile(new URL(`../../docs/teach/lesson-${name}.md`, import.meta.url), 'utf8')));
@@ -64,7 +94,7 @@ test("the lesson plans' links open what they name, and the partition heals", asy
     const keys = new URLSearchParams(link);
     await visited.page.evaluate((hash) => { location.hash = hash; }, link);
     if (keys.has('step')) await visited.until(link, ({ lab }) => lab?.step === keys.get('step') && lab.ready);
-    else await visited.page.locator('.slide p', { hasText: keys.get('present') ?? '' }).waitFor();
+    else await visited.page.waitForFunction((name) => document.title.toLowerCase().includes(name), keys.get('present') ?? '');
   }
   assertNoErrors(visited);
 });

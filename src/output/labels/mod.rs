@@ -14,7 +14,7 @@ use switchyard_cluster3d::camera::{FreeRect, Projection};
 use switchyard_cluster3d::shapes::{CurrentScene, Flights, Hovered, Sliding};
 use switchyard_lessons::lab::LabView;
 use switchyard_panels::{Overlay, hover_tag_ui};
-use switchyard_view::captions::{Focus, Note, Shot, inscribed_bounds, subject_bounds, wire_bounds};
+use switchyard_view::captions::{Focus, Note, Shot, Topic, inscribed_bounds, subject_bounds, wire_bounds};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::inscriptions::inscriptions;
@@ -79,7 +79,7 @@ fn draw(
         ctx.set_cursor_icon(egui::CursorIcon::PointingHand);
     }
     // A lab, a slide or a close-up refers to its labels, so it needs each one as soon as it applies.
-    let is_scripted = labs.view().is_some() || page.has_slides();
+    let is_scripted = labs.view().is_some() || captions.shown().topic == Topic::LabStep;
     let plays = simulation.playback.is_playing() && !is_scripted && !captions.shown().topic.is_requested();
     steady.begin(time.elapsed_secs(), captions.shown(), *projection, plays);
     // The caption has the reason for a job that is marked in any other way.

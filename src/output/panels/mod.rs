@@ -22,7 +22,6 @@ use switchyard_view::layout::stroke::Targets;
 use crate::app::{AppSystems, Drawing, InputSource};
 use crate::driver::Simulation;
 use crate::driver::capture::Capture;
-use crate::features::present::Presenter;
 use crate::features::script::Scripting;
 use crate::features::split::{Split, on_canvas};
 use crate::features::terminal::Terminal;
@@ -93,7 +92,7 @@ fn draw(
     (captions, mut drawn_caption): (Res<Captions>, ResMut<Drawn>),
     (mut intents, capture): (ResMut<PanelIntents>, Option<Res<Capture>>),
     (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::state::redraw::RedrawState>),
-    (presenter, mut scripting): (Res<Presenter>, ResMut<Scripting>),
+    mut scripting: ResMut<Scripting>,
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     if !set.follow(ctx, look.0, around.0) {
@@ -123,17 +122,7 @@ fn draw(
     if let Some(investigation) = view.lab.as_ref().and_then(|lab| lab.investigation.as_ref()) {
         page_ui.incident.follow(CluePlaces::of(investigation, &scene.0, &projection), &terminal.0);
     }
-    // Labs and Details need the usual panels, which Present only enlarges.
-    let drawn = if page.has_slides()
-        && view.lab.is_none()
-        && view.tab.is_none()
-        && view.scene.panel.is_none()
-        && !page.is_in_replay()
-    {
-        page_ui.present_ui(ctx, view, captions.shown(), &presenter.view(), &mut intents.0)
-    } else {
-        page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0)
-    };
+    let drawn = page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0);
     if drawn.is_animated {
         redraw.wake();
     }

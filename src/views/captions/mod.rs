@@ -227,7 +227,7 @@ fn narrate(
         notice: captions.notice.as_ref().map(|(notice, _)| notice.clone()),
         seek: seeking.caption(&simulation, now),
         explanation: explanation.caption(&scene.0),
-        slide: presenter.caption(world.now()),
+        slide: presenter.caption(world.now()).filter(|_| !captions.is_selection_newer),
         replay: following.caption(&simulation),
         challenge: lab
             .filter(|lab| lab.task.is_some())

@@ -12,6 +12,7 @@ use crate::lab::{exit, steps, tools};
 use crate::outbox::Outbox;
 use crate::page::{ActionsPlace, Layout, LayoutKind, PageView};
 use crate::playback::playback;
+use crate::present::{demonstrations, slide_bar};
 use crate::scene_layout::{controls, menu_button};
 
 pub(crate) fn action_bar_ui(
@@ -30,6 +31,9 @@ pub(crate) fn action_bar_ui(
         }
         _ => html::show(ui, "controls", controls(ctx, &view.scene, layout.actions, out)),
     };
+    if let Some(bar) = view.present.as_ref().and_then(slide_bar) {
+        html::show(ui, "phases", bar);
+    }
     match &view.lab {
         Some(lab) if lab.hides_playback() => html::show(ui, "tools", tools(lab)),
         _ if view.shows_attempts() => html::show(ui, "playback", text("div", "")),
@@ -46,7 +50,8 @@ fn end(ctx: &Context, view: &PageView, kind: LayoutKind, around: Surroundings) -
     Vec::from_iter(match &view.lab {
         _ if around.controls == Controls::Minimal => {
             let changes = view.is_plain_embed().then(|| crate::changes::menu_button(ctx, view)).flatten();
-            return changes.into_iter().chain([enlarge_button(around.full_screen)]).collect();
+            let demos = view.present.as_ref().map(|present| demonstrations(ctx, present));
+            return changes.into_iter().chain(demos).chain([enlarge_button(around.full_screen)]).collect();
         }
         Some(lab) => Some(exit(lab, kind == LayoutKind::Desktop)),
         None if kind == LayoutKind::Desktop => Some(match &view.scene.size {

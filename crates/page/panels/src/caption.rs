@@ -46,7 +46,7 @@ fn about_button(ctx: &Context, view: &PageView, lab: Option<LabLink>) -> Element
 }
 
 /// A headline. A sentence that is too long for one gets a smaller style.
-pub(crate) fn headline(words: &str) -> Element {
+fn headline(words: &str) -> Element {
     let length = match words.chars().count() {
         ..=60 => "short",
         61..=76 => "medium",

@@ -20,11 +20,13 @@ use crate::ui_colors::UiColors;
 const ROW_HEIGHTS: [f32; 2] = [760.0, 850.0];
 
 impl PageView {
-    /// Leaves one control gold. Details and the caption come first, then the scene's controls, and then Repair all.
+    /// Leaves one control gold. A demonstration, Details and the caption come first, then the scene's controls, and then Repair all.
     pub fn choose_gold(&mut self, caption: &Caption) {
+        let has_phases = self.has_phases();
         let changes = &mut self.metrics.changes;
         let keeps_repair = matches!(caption.topic, Topic::Selection | Topic::NoQuorum);
-        let is_taken = self.tab.as_ref().is_some_and(TabView::has_main_button)
+        let is_taken = has_phases
+            || self.tab.as_ref().is_some_and(TabView::has_main_button)
             || caption.offers.iter().any(|offer| offer.is_main && (keeps_repair || !changes.replaces(offer)));
         if is_taken {
             self.scene.controls.iter_mut().for_each(SceneControl::demote);

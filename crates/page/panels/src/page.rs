@@ -24,6 +24,7 @@ use switchyard_view::legend::LegendView;
 use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::options::ViewOptions;
+use switchyard_view::present::PresentView;
 use switchyard_view::scenes::SceneView;
 use switchyard_view::timeline::TimelineView;
 
@@ -62,6 +63,8 @@ pub struct PageView {
     pub lab: Option<LabView>,
     /// What the lab's step shows in place of the scene.
     pub diagram: Option<DiagramView>,
+    /// Set while the run is being presented.
+    pub present: Option<PresentView>,
     /// What the colors of jobs stand for.
     pub legend: LegendView,
     pub selected: Option<Thing>,
@@ -133,6 +136,7 @@ impl PageUi {
         let layout = Layout::of(ctx, view, stage.around.controls, caption.focus.has_strip());
         let parts = Parts { ctx, view, caption, stage, layout };
         layout.arrange(ctx);
+        html::arrange(ctx, "data-presenting", view.present.is_some());
         let scene = room(ctx, "small scene").or_else(|| room(ctx, "scene"));
         let mut free = scene.unwrap_or(ctx.content_rect());
         parts.draw_top();
@@ -203,7 +207,7 @@ impl PageUi {
 }
 
 /// Draws the dialogs on top of all panels.
-pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
+fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
     crate::header::main_menu_ui(ctx, view);
     if view.location.layers().settings {
         crate::cluster_settings::cluster_settings_ui(ctx, view);

@@ -39,13 +39,7 @@ pub(crate) fn stage_ui(
                 )
             })
         };
-        html::show(
-            ui,
-            "raft",
-            replicas(ui, stage, is_interactive)
-                .with(side)
-                .set_some("data-presenting", location.has_slides().then_some("")),
-        );
+        html::show(ui, "raft", replicas(ui, stage, is_interactive).with(side));
     });
     if let Some(initial) = &stage.editor {
         editor_ui(ctx, initial);

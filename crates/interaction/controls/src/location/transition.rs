@@ -33,7 +33,7 @@ pub(super) struct Step<'a> {
 impl Step<'_> {
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn apply(&mut self, event: Navigate) -> Result<(), IntentError> {
-        let (world, was_presenting) = (self.facts.world, self.at.presentation().is_some());
+        let world = self.facts.world;
         let at = &mut self.at;
         match event {
             Navigate::OpenScene(scene) => self.open_scene(scene),
@@ -136,10 +136,6 @@ impl Step<'_> {
                 self.clear_focus();
                 self.aim(None);
             }
-        }
-        // Slides need the room.
-        if !was_presenting && self.at.presentation().is_some() && self.at.details().is_some() {
-            self.at.details = Details::CLOSED;
         }
         Ok(())
     }

@@ -95,7 +95,7 @@ const fn points_at_cluster(command: &PageCommand) -> bool {
             | PageCommand::Feature(
                 FeatureCommand::OpenMenu
                     | FeatureCommand::ExplainNext
-                    | FeatureCommand::Present(PresentIntent::Start(_) | PresentIntent::Next)
+                    | FeatureCommand::Present(PresentIntent::Next)
             )
     )
 }

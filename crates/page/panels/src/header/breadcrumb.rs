@@ -12,7 +12,7 @@ use crate::page::{LayoutKind, ONE_ROW, PageView};
 const LONGEST_BESIDE_WORDMARK: usize = 17;
 
 /// The logo, which leads to the first scene.
-pub(crate) fn home_link() -> Element {
+fn home_link() -> Element {
     let tracks = [path("M0 8h9l4-5.8h11M9 8l4 5.8h11"), path("M9 8h15")];
     let logo = group("svg.icon.tracks", tracks).set("viewBox", "0 0 24 16").set("aria-hidden", true);
     group("a", [logo])
@@ -33,7 +33,9 @@ pub(super) fn breadcrumb(ctx: &Context, view: &PageView) -> Element {
     let has_wordmark = !is_tight
         || crumbs.len() <= 1
             && (width >= ONE_ROW
-                || width >= 360.0 && crumbs.iter().all(|crumb| crumb.len() <= LONGEST_BESIDE_WORDMARK));
+                || width >= 360.0
+                    && view.present.is_none()
+                    && crumbs.iter().all(|crumb| crumb.len() <= LONGEST_BESIDE_WORDMARK));
     let home = home_link().with(has_wordmark.then(|| text("b", "Switchyard").set("translate", "no")));
     let levels =
         crumbs.iter().enumerate().filter(|(index, _)| !(1..folded).contains(index)).map(|(index, crumb)| {

@@ -1,4 +1,4 @@
-//! The header of every place: the breadcrumb, then Scenes, Learn, Details and the menu.
+//! The header of every place: the breadcrumb, then Scenes, Learn, Details and the menu. Present has its demos instead of the first two.
 
 mod breadcrumb;
 mod menu;
@@ -7,10 +7,10 @@ use egui::Context;
 use switchyard_controls::intent::{FullPage, Intent, LabIntent, Tab};
 use switchyard_view::embed::Controls;
 
-pub(crate) use self::breadcrumb::home_link;
 pub(crate) use self::menu::main_menu_ui;
 use crate::html::{self, Element, MenuId, Region, Slot, group, icon, path, text};
 use crate::page::{LayoutKind, ONE_ROW, PageView};
+use crate::present::demonstrations;
 use crate::widgets::tooltip;
 
 /// Whether Learn and Details are in the menu.
@@ -37,24 +37,35 @@ fn masthead(ctx: &Context, view: &PageView) -> Element {
     if view.options.controls != Controls::Full {
         return group("div.masthead", [breadcrumb]);
     }
-    let scenes = Intent::ShowPage(Some(FullPage::Scenes));
-    let mut parts = vec![text("button", "Scenes").sends(&scenes).set("title", "Choose another scene")];
-    if !is_narrow(ctx) {
-        let learn = Intent::Lab(LabIntent::ShowList);
-        let about = tooltip("Short guided labs, and incidents to diagnose", &learn);
-        parts.push(text("button", "Learn").sends(&learn).set("title", about));
-        let details = group("button", [icon([path("M1 2h12v10H1zM8.7 2v10")]), text("span", "Details")]);
-        parts.push(if has_details(view) {
-            let intent = details_intent(view);
-            let about = tooltip("Jobs, metrics, the Raft log, events and a terminal", &intent);
-            details.sends(&intent).set("title", about).set("aria-pressed", is_details_open(view))
-        } else {
-            details.set("aria-disabled", true)
-        });
-    }
+    let present = view.present.as_ref().filter(|_| has_details(view));
+    let mut parts = match present {
+        Some(present) => vec![demonstrations(ctx, present)],
+        None => places(ctx),
+    };
+    parts.extend((!is_narrow(ctx)).then(|| details_button(view)));
+    parts.extend(present.map(|_| text("button", "Exit").sends(&Intent::ToggleProjector)));
     let dots = path("M1 7h.01M7 7h.01M13 7h.01").set("stroke-width", 3.4).set("stroke-linecap", "round");
     parts.push(group("button", [icon([dots])]).toggles_menu(ctx, MenuId::Main).set("aria-label", "Menu"));
     group("div.masthead", [breadcrumb, group("div.header-buttons", parts)])
+}
+
+/// The buttons that lead away from the run.
+fn places(ctx: &Context) -> Vec<Element> {
+    let (scenes, learn) = (Intent::ShowPage(Some(FullPage::Scenes)), Intent::Lab(LabIntent::ShowList));
+    let about = tooltip("Short guided labs, and incidents to diagnose", &learn);
+    let mut buttons = vec![text("button", "Scenes").sends(&scenes).set("title", "Choose another scene")];
+    buttons.extend((!is_narrow(ctx)).then(|| text("button", "Learn").sends(&learn).set("title", about)));
+    buttons
+}
+
+fn details_button(view: &PageView) -> Element {
+    let button = group("button", [icon([path("M1 2h12v10H1zM8.7 2v10")]), text("span", "Details")]);
+    if !has_details(view) {
+        return button.set("aria-disabled", true);
+    }
+    let intent = details_intent(view);
+    let about = tooltip("Jobs, metrics, the Raft log, events and a terminal", &intent);
+    button.sends(&intent).set("title", about).set("aria-pressed", is_details_open(view))
 }
 
 fn has_details(view: &PageView) -> bool {

@@ -5,6 +5,7 @@ use switchyard_lessons::lab::{BoardView, LabView};
 use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
 use switchyard_view::embed::Controls;
+use switchyard_view::present::{Figure, PresentView};
 
 use super::PageView;
 use crate::html::{Slot, arrange};
@@ -144,6 +145,8 @@ impl Layout {
             (layout.worksheet, layout.has_details, layout.has_verdict) = (None, false, false);
         } else if has_quiz && !layout.has_details {
             (layout.worksheet, layout.has_verdict) = (Some(Slot::Scene), false);
+        } else if view.slide_figure().is_some() {
+            (layout.diagram, layout.is_overview) = (Some(DiagramPlace::OverScene), false);
         } else {
             layout.diagram = layout.place_diagram(view);
             layout.metrics = layout.place_metrics(view);
@@ -266,6 +269,15 @@ impl Layout {
 }
 
 impl PageView {
+    /// What a demonstration's slide shows in place of the scene.
+    pub(super) fn slide_figure(&self) -> Option<&Figure> {
+        self.present.as_ref()?.figure()
+    }
+
+    pub(crate) const fn has_phases(&self) -> bool {
+        matches!(self.present, Some(PresentView::Slides { .. }))
+    }
+
     /// Whether this is the ordinary cluster in a minimal embed, which has little more than the four actions.
     pub(crate) fn is_plain_embed(&self) -> bool {
         self.options.controls == Controls::Minimal && self.scene.name.is_none() && self.lab.is_none()

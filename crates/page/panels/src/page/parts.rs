@@ -17,6 +17,7 @@ use crate::metrics::metrics;
 use crate::outbox::Outbox;
 use crate::raft_by_hand::stage_ui;
 use crate::scene_layout::{StripOptions, add_job_ui, camera_buttons_ui, lead_column, strip_ui};
+use crate::slide_figure::figure_ui;
 use crate::timeline::timeline_ui;
 use crate::ui_colors::UiColors;
 
@@ -75,6 +76,8 @@ impl Parts<'_> {
             Region::Backdrop.show(ctx, "diagram", if is_over { Slot::Scene } else { Slot::Stage }, |ui| {
                 if let Some(board) = lab.and_then(|lab| lab.board.as_ref()) {
                     board_ui(ui, board);
+                } else if let Some(figure) = view.slide_figure() {
+                    figure_ui(ui, figure);
                 } else if let Some(diagram) = &view.diagram {
                     is_animated = diagram_ui(ui, diagram, out);
                 }
@@ -145,7 +148,9 @@ impl Parts<'_> {
             }),
             _ => room(ctx, "timeline"),
         };
-        let is_hidden = view.shows_attempts() || view.lab.as_ref().is_some_and(LabView::hides_playback);
+        let is_hidden = view.shows_attempts()
+            || view.has_phases()
+            || view.lab.as_ref().is_some_and(LabView::hides_playback);
         if let Some(line) = line.filter(|_| !is_hidden) {
             timeline_ui(ctx, &view.timeline, line, layout.kind == LayoutKind::Desktop, out);
         }
@@ -166,6 +171,7 @@ impl Parts<'_> {
             && layout.kind != LayoutKind::Phone
             && layout.has_header()
             && view.lab.is_none()
+            && !view.has_phases()
             && view.tab.is_none()
             && view.selected.is_none()
             && !view.location.is_in_replay();

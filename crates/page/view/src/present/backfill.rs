@@ -160,7 +160,7 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
     Some(
         slides
             .map(|(phase, sentence, schedule)| {
-                Slide::of_figure(world, phase, "Backfill", sentence, Figure::Schedule(schedule))
+                Slide::of_figure(world, phase, sentence, Figure::Schedule(schedule))
             })
             .into(),
     )

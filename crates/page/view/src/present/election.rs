@@ -5,10 +5,10 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, listed};
 use switchyard_model::{ReplicaId, SimDuration};
 use switchyard_raft::{DecisionKind, DecisionReason, Role};
-use switchyard_sim::{Command, Replica, World, replica_of};
+use switchyard_sim::{Replica, World, replica_of};
 
-use super::{Ahead, Slide, heal};
-use crate::captions::{Focus, Note, Shot, Tone, control_plane, tally};
+use super::{Ahead, Phase, Slide, heal};
+use crate::captions::{Focus, Note, Tone, control_plane, tally};
 use crate::situation::{ControlPlane, majority, status_of};
 
 /// Long enough for a cut-off leader to notice that it has lost its quorum.
@@ -16,7 +16,17 @@ const AFTERMATH: SimDuration = SimDuration::from_secs(10);
 /// Long enough for a heartbeat that is still on its way to arrive and reset a timer.
 const LAST_HEARTBEAT: SimDuration = SimDuration::from_micros(20_000);
 
-pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
+const NO_LEADER: &str = "No new job can start until a majority has elected a leader.";
+const TIMERS: Phase = Phase("Timers", "A follower whose timer runs out tries to become the leader.");
+const PRE_VOTE: Phase =
+    Phase("Pre-vote", "Asking first keeps a replica that can't win from disturbing the others.");
+const VOTE: Phase = Phase("Vote", "Each replica has one vote per term, and it takes a majority to win.");
+const NEW_LEADER: Phase = Phase("New leader", "Its log already has every committed entry.");
+const MINORITY: Phase =
+    Phase("Minority", "Every decision needs a majority, so only one side can start jobs.");
+
+/// `deposed` is the replica that led until the last action.
+pub(super) fn slides(world: &World, deposed: ReplicaId, heals: bool) -> Option<Vec<Slide>> {
     if Quorum::of(world) != Quorum::Electing {
         return None;
     }
@@ -24,23 +34,18 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
     let (letter, (needed, voters)) = (winner.letter(), majority(world));
     let ControlPlane { deciders: side, cut_off, .. } = ControlPlane::of(world);
     let apart: Vec<String> = cut_off.iter().map(|id| id.letter().to_string()).collect();
-    let slide = |world: &World, phase, sentence, mut focus: Focus| {
-        let term = side.iter().filter_map(|id| Some(status_of(world, *id)?.term)).max();
-        let subject = if apart.is_empty() { "Raft leader election" } else { "Network partition" };
-        let subject = format!("{subject}, term {}", term.unwrap_or_default());
-        Slide::new(world, phase, &subject, sentence, focus)
-    };
+    let slide = Slide::of_phase;
     let note = |id, text: &str| Note::at(Thing::Replica(id), Tone::Good, text);
 
-    let (phase, sentence) = match (&world.interventions().last()?.command, world.leader()) {
-        (_, Some((leader, _))) if !apart.is_empty() => {
-            ("Partition", format!("Leader {} is cut off from the majority.", leader.id().letter()))
-        }
-        (Command::CrashReplica(id), _) => {
-            ("Leader fails", format!("Replica {} is down, so the leader's heartbeats stop.", id.letter()))
-        }
-        _ => ("No leader", "No leader can reach a majority of the replicas.".to_owned()),
+    let old = deposed.letter();
+    let (name, sentence) = if status_of(world, deposed).is_none() {
+        ("Leader fails", format!("Replica {old} is down, so the leader's heartbeats stop."))
+    } else if cut_off.contains(&deposed) {
+        ("Partition", format!("Leader {old} is cut off from the majority."))
+    } else {
+        ("No leader", "No leader can reach a majority of the replicas.".to_owned())
     };
+    let mut phase = Phase(name, NO_LEADER);
     let mut slides = vec![slide(world, phase, sentence, control_plane(world, Vec::new()))];
 
     let (mut ahead, mut last) = (Ahead::of(world), None);
@@ -52,17 +57,16 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
         };
         let sentence = "Each timer is random, so replicas rarely tie and split the vote.".to_owned();
         if let Some(notes) = side.iter().map(timer).collect() {
-            slides.push(slide(world, "Timers", sentence, control_plane(world, notes)));
+            slides.push(slide(world, TIMERS, sentence, control_plane(world, notes)));
         }
     }
     let mut is_loss_told = !apart.is_empty();
     while Quorum::of(ahead.next_instant()?) == Quorum::Electing {
         let world = &ahead.world;
-        let phase = slides.last()?.phase;
         slides.extend(surprise(world, winner, &mut is_loss_told).map(|(sentence, notes)| {
             slide(
                 world,
-                if apart.is_empty() { "Pre-vote" } else { phase },
+                if apart.is_empty() { PRE_VOTE } else { phase },
                 sentence,
                 control_plane(world, notes),
             )
@@ -73,42 +77,41 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
             continue;
         }
         let missing = needed.saturating_sub(votes) as u64;
-        let (phase, sentence) = match (status.role, votes) {
+        let sentence = match (status.role, votes) {
             (Role::PreCandidate, 1) if apart.is_empty() => {
                 let sentence =
                     format!("Replica {letter} times out, and asks the others whether it could win.");
-                slides.push(slide(world, "Pre-vote", sentence, pre_vote_focus(world, winner)));
+                slides.push(slide(world, PRE_VOTE, sentence, pre_vote_focus(world, winner)));
                 continue;
             }
-            (Role::Candidate, 1) => (
-                "Vote",
+            (Role::Candidate, 1) => {
                 format!(
                     "Replica {letter} starts term {}, votes for itself, and needs {missing} more.",
                     status.term
-                ),
-            ),
-            (Role::Candidate, _) => (
-                "Vote",
+                )
+            }
+            (Role::Candidate, _) => {
                 format!(
                     "Candidate {letter} now has {} and needs {missing} more.",
                     counted(votes as u64, "vote")
-                ),
-            ),
+                )
+            }
             _ => continue,
         };
         let rival = side.iter().find(|id| {
             **id != winner && status_of(world, **id).is_some_and(|other| other.role == Role::Candidate)
         });
         let notes = rival.map(|id| note(*id, "Also timed out")).into_iter().collect();
+        phase = VOTE;
         slides.push(slide(world, phase, sentence, tally(world, &status, notes)));
     }
     let sentence = format!("With {needed} of {voters} votes, {letter} is the new leader.");
     let focus = control_plane(&ahead.world, vec![note(winner, "New leader")]);
-    slides.push(slide(&ahead.world, "New leader", sentence, focus));
+    slides.push(slide(&ahead.world, NEW_LEADER, sentence, focus));
     if !apart.is_empty() {
         let sentence = format!("Without a quorum, {} can't commit anything.", listed(&apart));
         let world = ahead.run_until(ahead.world.now() + AFTERMATH)?;
-        slides.push(slide(world, "Minority", sentence, control_plane(world, Vec::new())));
+        slides.push(slide(world, MINORITY, sentence, control_plane(world, Vec::new())));
         if heals {
             slides.extend(heal::slides(ahead, &apart).into_iter().flatten());
         }

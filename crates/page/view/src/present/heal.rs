@@ -1,17 +1,17 @@
-//! The last slides of the partition demonstration: the network heals, and the leader's log replaces the minority's.
+//! The last slides of the partition demonstration: the network is repaired, and the leader's log replaces the minority's.
 
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::listed;
 use switchyard_model::SimDuration;
 use switchyard_sim::{Command, World};
 
-use super::{Ahead, Slide};
-use crate::captions::{Focus, Shot, control_plane, replaced};
+use super::{Ahead, Phase, Slide};
+use crate::captions::{Focus, control_plane, replaced};
 use crate::log_conflict::LogConflict;
 use crate::situation::status_of;
 
-const SUBJECT: &str = "Network partition";
-/// Separates the healing from the slide before it, so that going back shows the partition again.
+const REPAIR: Phase = Phase("Repair", "The new leader's log wins, and no committed entry is lost.");
+/// Separates the repair from the slide before it, so that going back shows the partition again.
 const PAUSE: SimDuration = SimDuration::from_micros(1_000);
 
 /// `minority` has the letters of the replicas that are cut off.
@@ -26,10 +26,10 @@ pub(super) fn slides(mut ahead: Ahead, minority: &[String]) -> Option<[Slide; 2]
         }
         None => ("the minority's logs are behind".to_owned(), "fills in the missing entries".to_owned()),
     };
-    let sentence = format!("The network heals, but {problem}.");
+    let sentence = format!("The network is repaired, but {problem}.");
     let heal = Slide {
         command: Some(Command::Heal),
-        ..Slide::new(&ahead.world, "Heal", SUBJECT, sentence, logs(&ahead.world))
+        ..Slide::of_phase(&ahead.world, REPAIR, sentence, logs(&ahead.world))
     };
 
     let commit = status_of(&ahead.world, leader)?.commit;
@@ -45,5 +45,5 @@ pub(super) fn slides(mut ahead: Ahead, minority: &[String]) -> Option<[Slide; 2]
         LogConflict::replaced(world, at).map(|entry| replaced(world, &entry).focus.notes).unwrap_or_default();
     let verb = if minority.len() == 1 { "follows" } else { "follow" };
     let sentence = format!("{} {verb} {}, whose log {repair}.", listed(minority), leader.letter());
-    Some([heal, Slide::new(world, "Heal", SUBJECT, sentence, Focus { notes, ..logs(world) })])
+    Some([heal, Slide::of_phase(world, REPAIR, sentence, Focus { notes, ..logs(world) })])
 }

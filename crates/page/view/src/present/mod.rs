@@ -1,4 +1,4 @@
-//! Present: the consequences of an action as slides, each a moment of the run with one sentence.
+//! Present: the consequences of an action as slides, each a moment of the run with a caption.
 //!
 //! A copy of the world runs ahead to find the moments, so the presenter can move between them in both directions.
 
@@ -17,8 +17,9 @@ use switchyard_sim::{Command, Progress, Scenario, World};
 
 pub use self::backfill::{Placed, Schedule, ScheduledJob};
 pub use self::quorums::ReplicaRow;
-use crate::captions::{Caption, Focus, Topic, story};
-use crate::situation::Context;
+use crate::captions::{Caption, Focus, Topic};
+use crate::node_timeout;
+use crate::situation::ControlPlane;
 
 /// Looking ahead happens within one frame, so it gives up after this many events: about an hour on 32 nodes.
 const MOST_EVENTS: u64 = 200_000;
@@ -51,7 +52,6 @@ pub struct Slide {
     pub at: SimTime,
     /// The name of its step in the bar. Consecutive slides may share one.
     pub phase: &'static str,
-    /// The title is the sentence, and the body is the subject above it.
     pub caption: Caption,
     pub figure: Option<Figure>,
     /// What is done to the run when this slide is first reached.
@@ -59,25 +59,32 @@ pub struct Slide {
 }
 
 impl Slide {
-    fn of_figure(world: &World, phase: &'static str, subject: &str, sentence: &str, figure: Figure) -> Self {
-        Slide {
-            figure: Some(figure),
-            ..Slide::new(world, phase, subject, sentence.to_owned(), Focus::default())
-        }
+    fn of_figure(world: &World, phase: &'static str, sentence: &str, figure: Figure) -> Self {
+        Slide { figure: Some(figure), ..Slide::new(world, phase, Caption::new(Topic::LabStep, sentence, "")) }
     }
 
-    fn new(world: &World, phase: &'static str, subject: &str, sentence: String, focus: Focus) -> Self {
-        // Like a lab's step, a slide replaces the last caption at once and keeps its focus.
-        let focus = Focus { secs: None, ..focus };
-        Slide {
-            at: world.now(),
-            phase,
-            figure: None,
-            command: None,
-            caption: Caption { focus, ..Caption::new(Topic::LabStep, sentence, subject) },
-        }
+    /// Like a lab's step, a slide replaces the last caption at once and keeps its focus.
+    fn new(world: &World, phase: &'static str, caption: Caption) -> Self {
+        let focus = Focus { secs: None, ..caption.focus };
+        let caption = Caption {
+            topic: Topic::LabStep,
+            focus,
+            offers: Vec::new(),
+            lab: None,
+            lifetime: None,
+            ..caption
+        };
+        Slide { at: world.now(), phase, caption, figure: None, command: None }
+    }
+
+    fn of_phase(world: &World, Phase(name, line): Phase, sentence: String, focus: Focus) -> Self {
+        Slide::new(world, name, Caption { focus, ..Caption::new(Topic::LabStep, sentence, line) })
     }
 }
+
+/// A phase's name, and the supporting line of its slides.
+#[derive(Clone, Copy)]
+struct Phase(&'static str, &'static str);
 
 /// Slides in order of time, and the current one.
 #[derive(Clone, Debug, PartialEq)]
@@ -87,9 +94,18 @@ pub struct Slides {
 }
 
 impl Slides {
-    /// The consequences of the action that has just been taken, if it has more than one phase. With `heals`, they go on to heal a partition.
+    /// The consequences of the action that has just been taken, if it has more than one phase. With `heals`, they go on to repair a partition.
     pub fn of_last_action(world: &World, scenario: &Scenario, heals: bool) -> Option<Self> {
-        Self::of(election::slides(world, heals).or_else(|| leases::slides(world, scenario))?)
+        // An earlier fault may still be unfolding, so the story depends on what this action did to the world.
+        let action = world.interventions().last()?;
+        let deposed = ControlPlane::of(world).outage_after(world, action).and_then(|outage| outage.before);
+        Self::of(match (deposed, action.command.silence()) {
+            (Some(leader), _) => election::slides(world, leader, heals)?,
+            (None, Some(silence)) if node_timeout::applies_to(world, action) => {
+                leases::slides(world, scenario, silence)?
+            }
+            (None, _) => return None,
+        })
     }
 
     fn of(all: Vec<Slide>) -> Option<Self> {
@@ -145,7 +161,7 @@ impl Slides {
     }
 }
 
-/// What Present shows besides the caption and the scene.
+/// What Present adds to the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PresentView {
     /// The choice of [`DEMONSTRATIONS`], with the one that Next starts.
@@ -158,6 +174,12 @@ pub enum PresentView {
         is_last: bool,
         figure: Option<Figure>,
     },
+}
+
+impl PresentView {
+    pub const fn figure(&self) -> Option<&Figure> {
+        if let PresentView::Slides { figure, .. } = self { figure.as_ref() } else { None }
+    }
 }
 
 /// A copy of the world that runs ahead on a budget.
@@ -180,8 +202,4 @@ impl Ahead {
     fn next_instant(&mut self) -> Option<&World> {
         self.run_until(self.world.next_at()?)
     }
-}
-
-fn story_of(world: &World, scenario: &Scenario) -> Option<Caption> {
-    story(world, Context::of(scenario, None))
 }

@@ -56,8 +56,6 @@ pub(super) fn slides(world: &World) -> Vec<Slide> {
         ),
     ];
     slides
-        .map(|(phase, sentence, rows)| {
-            Slide::of_figure(world, phase, "Quorums", sentence, Figure::Replicas(rows))
-        })
+        .map(|(phase, sentence, rows)| Slide::of_figure(world, phase, sentence, Figure::Replicas(rows)))
         .into()
 }

@@ -53,15 +53,15 @@ fn an_election_stops_at_each_phase_and_ends_when_the_winner_leads() {
 #[test]
 fn a_partition_shows_the_minority_or_the_lease() {
     let slides = after(&[Intent::PartitionNetwork]).1.unwrap();
-    assert_eq!(phases(&slides), ["Partition", "Vote", "New leader", "Minority", "Heal"]);
+    assert_eq!(phases(&slides), ["Partition", "Vote", "New leader", "Minority", "Repair"]);
     let slides = after(&[Intent::CutOff(Cut::Rack)]).1.unwrap();
-    assert_eq!(phases(&slides)[..4], ["Partition", "Lease", "Lease expires", "Requeue"]);
+    assert_eq!(phases(&slides)[..3], ["Partition", "Waiting", "Requeue"]);
 }
 
 #[test]
 fn a_dead_nodes_job_is_requeued_after_the_lease() {
     let slides = after(&[Intent::KillNode]).1.unwrap();
-    assert_eq!(phases(&slides)[..3], ["Node fails", "Lease", "Requeue"]);
+    assert_eq!(phases(&slides)[..3], ["Node fails", "Waiting", "Requeue"]);
 }
 
 #[test]

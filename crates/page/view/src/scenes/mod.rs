@@ -75,8 +75,6 @@ pub struct SceneView {
     pub size: Option<Menu>,
     /// What a presenter's clicker does in this scene. If `None`, it steps through the demonstrations.
     pub clicker: Option<Clicker>,
-    /// Whether Present shows the whole caption, with its supporting line and its buttons.
-    pub presents_whole_caption: bool,
     /// What Export offers as a picture for a slide.
     pub slide: Option<Arc<dyn StripChart>>,
     /// Whether the queue and the control plane appear only when they are the subject.

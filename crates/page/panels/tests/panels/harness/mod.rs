@@ -213,6 +213,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         timeline: TimelineView::of(time),
         lab: None,
         diagram: None,
+        present: None,
         legend: SceneBuilder::new(world.jobs()).job_colors().legend(),
         selected: open.selected,
         tab: open.tab.map(tab_view),

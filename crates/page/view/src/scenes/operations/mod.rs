@@ -123,7 +123,6 @@ impl SceneModel for Operations {
             }),
             controls: controls::controls(world, failure),
             hides_scheduler: true,
-            presents_whole_caption: true,
             ..SceneView::default()
         }
     }

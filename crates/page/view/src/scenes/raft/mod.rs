@@ -107,7 +107,6 @@ impl SceneModel for Raft {
                 timeline: timeline(session),
                 shortcuts: &SHORTCUTS,
             }),
-            presents_whole_caption: true,
             replicas: Some(stage),
             hides_scheduler: true,
             ..SceneView::default()
