@@ -9,8 +9,11 @@ use switchyard_actions::words::clock;
 use switchyard_controls::intent::ImportIntent;
 use switchyard_controls::location::Navigate;
 use switchyard_controls::page_command::RunCommand;
+use switchyard_link::LEASES;
+use switchyard_model::SimDuration;
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 use switchyard_view::embed::Controls;
+use switchyard_view::node_timeout;
 
 use super::new_run::{self, Start};
 use super::{LastRestart, Simulation};
@@ -56,6 +59,13 @@ fn apply(world: &mut World, command: RunCommand) -> Result<Option<String>, Inten
         }
         RunCommand::EditSetting { key, value } => {
             simulation.replace(new_run::with_setting(simulation, &key, &value)?);
+        }
+        RunCommand::SetNodeTimeout { secs } => {
+            let (mut source, old) = (simulation.source.clone(), simulation.world().timing().lease());
+            let new = SimDuration::from_secs(secs.clamp(*LEASES.start(), *LEASES.end()));
+            source.scenario.timing.lease_micros = new.as_micros();
+            simulation.replace(new_run::rerun(simulation, source)?);
+            return Ok((new != old).then(|| node_timeout::trade_off(old, new).to_owned()));
         }
         // Its scene isn't open, or that would have carried it out.
         RunCommand::Scene(command) => {

@@ -10,6 +10,7 @@ mod inference;
 mod jobs;
 mod layout;
 mod marks;
+mod node_timeout;
 mod nvl72;
 mod operations;
 mod oracle;

@@ -36,7 +36,7 @@ mod write;
 use std::sync::Arc;
 
 pub use error::LinkError;
-pub use limits::{LAST_MOMENT, MOST_CHARS};
+pub use limits::{LAST_MOMENT, LEASES, MOST_CHARS};
 pub use nodes::Nodes;
 pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};

@@ -20,6 +20,8 @@ pub(super) const MOST_INFLATED: usize = 256 * 1024;
 pub(super) const TOO_LARGE: LinkError = Limit("more than 256 KiB of data");
 /// Ten years: longer than any trace, and still exact to the microsecond as a number of seconds.
 pub const LAST_MOMENT: SimTime = SimTime::from_secs(3_650 * 86_400);
+/// The shortest and the longest node timeout, in seconds.
+pub const LEASES: std::ops::RangeInclusive<u64> = 11..=86_400;
 pub(super) const MOST_NODES: u64 = 2_048;
 pub(super) const MOST_SELECTED: usize = 256;
 

@@ -187,7 +187,9 @@ impl Keys {
             scene,
             seed: self.get("seed", WHOLE, whole)?.filter(|_| !is_plan),
             policy: policy.map(Arc::from),
-            lease_secs: self.get("lease", SECONDS, seconds)?.map(|secs| secs.clamp(11, 86_400)),
+            lease_secs: self
+                .get("lease", SECONDS, seconds)?
+                .map(|secs| secs.clamp(*limits::LEASES.start(), *limits::LEASES.end())),
             price: if is_plan {
                 None
             } else {

@@ -15,7 +15,6 @@
 //! - **`script_omitted`:** 1 if the sender's run had a script that the link leaves out.
 //! - **`entry`:** The index and term of the selected entry in the Raft log.
 //! - **`jobs_filter`, `jobs_sort`:** The job list's filter and sort column. A leading `-` sorts in descending order.
-//! - **`lease`:** The node lease in seconds, if not 300 or the file's.
 //! - **`scenario`, `lab_file`:** File contents.
 //! - **`trace`, `trace_conf`, `trace_scenario`, `trace_snapshot`, `trace_queues`:** File checksums.
 //! - **`trace_calibrate`:** 1 adds the outages and holds that the recorded waits suggest.

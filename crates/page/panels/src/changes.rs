@@ -13,6 +13,7 @@ use crate::html::{Element, Menu, MenuId, group, menu_choice, menu_item, text, un
 use crate::icons::mark_icon;
 use crate::numbers::tone_color;
 use crate::page::PageView;
+use crate::scene_layout::segments;
 use crate::tab::TabView;
 use crate::ui_colors::UiColors;
 
@@ -56,8 +57,10 @@ pub(crate) fn list(ctx: &Context, view: &PageView) -> Element {
     let heading = group("div.heading", [text("p", heading(view))]).with(more);
     let rows = group("div.rows", rows(ctx, shown))
         .with(shown.is_empty().then(|| text("p.muted", "None are still in effect.")));
-    let parts = changes.can_undo.then(|| [heading, rows, buttons(changes)]).into_iter().flatten();
-    group("div.changes", parts).set("--rows", most).set("data-key", "changes")
+    let parts = [Some(heading), Some(rows), node_timeout(changes), Some(buttons(changes))];
+    group("div.changes", parts.into_iter().flatten().filter(|_| changes.can_undo))
+        .set("--rows", most)
+        .set("data-key", "changes")
 }
 
 /// The newest change and its cost, for a page whose list is in a menu. It keeps its room while it is empty.
@@ -89,6 +92,7 @@ pub(crate) fn menu_button(ctx: &Context, view: &PageView) -> Option<Element> {
     let look = if changes.is_main { Look::Gold } else { Look::Plain };
     let items = || {
         let mut items = rows(ctx, &changes.rows);
+        items.extend(node_timeout(changes));
         items.extend(changes.can_undo.then(|| buttons(changes)));
         items.extend((changes.can_undo && view.baseline.is_some()).then(|| text("hr", "")));
         items.extend(comparison_items(view));
@@ -123,6 +127,11 @@ fn rows(ctx: &Context, changes: &[Change]) -> Vec<Element> {
             )
     };
     changes.iter().map(row).collect()
+}
+
+fn node_timeout(changes: &Changes) -> Option<Element> {
+    let choice = changes.node_timeout.as_ref()?;
+    Some(group("div.node-timeout", [text("p", "Replay with a node timeout of"), segments(choice)]))
 }
 
 fn buttons(changes: &Changes) -> Element {

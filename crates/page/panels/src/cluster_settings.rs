@@ -13,7 +13,7 @@ use switchyard_view::embed::Controls;
 use crate::html::{self, Element, group, text};
 use crate::page::LayoutKind;
 use crate::page::PageView;
-use crate::scene_layout::{menu_sliders, stepper};
+use crate::scene_layout::{menu_sliders, segments, stepper};
 
 const TITLE: &str = "Cluster settings";
 const CLOSE: Intent = Intent::ShowPolicies(false);
@@ -28,6 +28,8 @@ pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
         parts.extend(sliders.map(|choice| row(choice.name, stepper(choice, false))));
         let of_side = view.scene.sides.as_ref().and_then(|sides| sides.limits.as_ref());
         parts.extend(scheduler(ctx, &view.bar.policy, of_side.unwrap_or(&view.bar.policy.limits)));
+        let timeout = view.bar.node_timeout.as_ref().filter(|_| view.lab.is_none());
+        parts.extend(timeout.map(|choice| row(choice.name, segments(choice))));
         // They would make the dialog cover the charts, so other runs only have them while one is on.
         let is_any_on = view.bar.daemons.daemons.iter().any(|(.., mode)| *mode != Mode::Off);
         if view.scene.has_daemons || is_any_on {

@@ -6,6 +6,8 @@ use switchyard_actions::words::{clock, clock_millis, counted, day};
 use switchyard_sim::World;
 
 use crate::daemons::DaemonSettings;
+use crate::node_timeout;
+use crate::scenes::Choice;
 
 /// From this share of the requested speed on, the actual speed isn't worth mentioning.
 const KEEPS_UP: f64 = 0.85;
@@ -29,6 +31,7 @@ pub struct ActionBarView {
     /// Whether the cluster has leaves and spines to show.
     pub has_gpu_network: bool,
     pub policy: PolicyView,
+    pub node_timeout: Option<Choice>,
     pub daemons: DaemonSettings,
     /// The cluster's label, such as `32 nodes, Slurm`.
     pub cluster: String,
@@ -48,6 +51,7 @@ impl ActionBarView {
             slowdown: None,
             has_gpu_network: world.fabric().is_some() && !world.has_hidden_faults(),
             policy: PolicyView::of(world),
+            node_timeout: node_timeout::choice(world),
             daemons: DaemonSettings::of(world),
             cluster: format!("{}, {scheduler}", counted(nodes, "node")),
         };

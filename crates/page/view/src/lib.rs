@@ -37,6 +37,7 @@ pub mod jobs;
 pub mod ledger;
 pub mod menu;
 pub mod metrics;
+pub mod node_timeout;
 pub mod options;
 pub mod page_scale;
 pub mod present;

@@ -119,6 +119,10 @@ pub enum Intent {
         key: Arc<str>,
         value: Arc<str>,
     },
+    /// The same run with another node timeout, at the same moment.
+    SetNodeTimeout {
+        secs: u64,
+    },
     /// Play the run side by side under two policies, such as `current+backfill=off` and `kueue`.
     SideBySide(Arc<str>, Arc<str>),
     /// An action in the job table of the "Jobs by hand" scene.

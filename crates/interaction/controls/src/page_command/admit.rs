@@ -25,6 +25,7 @@ pub fn admit(
 
         Run(RunCommand::Restart) if is_in_lesson => Feature(FeatureCommand::RestartLesson),
         Run(RunCommand::Undo) if is_in_lesson => return Err(IntentError::NoUndoInLab),
+        Run(RunCommand::SetNodeTimeout { .. }) if is_in_lesson || is_covered => return Ok(Vec::new()),
         // A lab decides how far its run goes.
         Playback(PlaybackCommand::GoTo { secs }) if is_in_lesson => Playback(PlaybackCommand::Seek { secs }),
         // Waiting for a write would run past a lab's step, or into the later actions of a run that was rewound.

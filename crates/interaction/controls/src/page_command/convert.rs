@@ -98,6 +98,7 @@ impl From<Intent> for PageCommand {
             Intent::SwapBaseline => Run(RunCommand::SwapBaseline),
             Intent::ReplayOutage => Run(RunCommand::ReplayOutage),
             Intent::SetPrice(price) => Run(RunCommand::SetPrice(price)),
+            Intent::SetNodeTimeout { secs } => Run(RunCommand::SetNodeTimeout { secs }),
             Intent::EditSetting { key, value } => Run(RunCommand::EditSetting { key, value }),
             Intent::Import(intent) => Run(RunCommand::Import(intent)),
             Intent::CloseImport => Run(RunCommand::CloseImport),

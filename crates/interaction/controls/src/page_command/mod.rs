@@ -62,6 +62,9 @@ pub enum RunCommand {
     SwapBaseline,
     ReplayOutage,
     SetPrice(Option<Price>),
+    SetNodeTimeout {
+        secs: u64,
+    },
     Restart,
     Start(NewRun),
     EditSetting {

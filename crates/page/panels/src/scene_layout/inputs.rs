@@ -66,7 +66,7 @@ pub(crate) fn menu_button(ctx: &Context, id: MenuId<'_>, view: &scenes::Menu, lo
     Menu::new(id, &view.label).opened_by(ctx, button, items)
 }
 
-pub(super) fn segments(choice: &Choice) -> Element {
+pub(crate) fn segments(choice: &Choice) -> Element {
     let segments = choice.options.iter().enumerate().map(|(index, (label, _))| {
         let is_chosen = index == choice.current;
         let segment = Control::new(label, if is_chosen && choice.is_main { Look::Gold } else { Look::Quiet });

@@ -22,12 +22,16 @@ pub use self::costs::ChangeCost;
 pub(crate) use self::costs::Costs;
 use self::faults::Fault;
 use crate::captions::Offer;
+use crate::node_timeout;
+use crate::scenes::Choice;
 use crate::situation::Context;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Changes {
     /// Newest first, and repaired faults last.
     pub rows: Vec<Change>,
+    /// Offered once a change has silenced a node, even if that is over and has cost nothing.
+    pub node_timeout: Option<Choice>,
     pub can_undo: bool,
     pub can_repair: bool,
     /// Whether Repair all, or the menu that holds it, is the page's gold control.
@@ -108,7 +112,10 @@ impl Changes {
                 }
                 (_, Some(fault)) => {
                     let is_over = !fault.is_active || costs.is_over(&indexes);
-                    ((is_over && costs.lost_hours(&indexes) > 0.0).then_some((fault.label, None)), true)
+                    // That a brief partition lost nothing is one side of the node timeout.
+                    let has_result = costs.lost_hours(&indexes) > 0.0
+                        || command.cuts_network() && node_timeout::applies_to(world, action);
+                    ((is_over && has_result).then_some((fault.label, None)), true)
                 }
                 (_, None) => (request(world, command), false),
             };
@@ -125,7 +132,10 @@ impl Changes {
             });
         }
         rows.shared_sort_by_key(|row| row.is_repaired);
-        Changes { rows, can_undo: true, can_repair: !repairs(world).is_empty(), is_main: false }
+        let silences_nodes =
+            |action: &Intervention| action.command.silenced(world).iter().any(|host| host.node().is_some());
+        let node_timeout = actions.iter().any(silences_nodes).then(|| node_timeout::choice(world)).flatten();
+        Changes { rows, node_timeout, can_undo: true, can_repair: !repairs(world).is_empty(), is_main: false }
     }
 
     pub fn lists_damage(&self) -> bool {

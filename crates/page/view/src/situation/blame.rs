@@ -26,8 +26,10 @@ pub(crate) struct Disruption {
 
 impl Disruption {
     pub(super) fn all(world: &World, control: &ControlPlane, actions: &[Intervention]) -> Vec<Self> {
-        // A lease was last renewed up to one heartbeat before the fault.
-        let lease = SimDuration::from_micros(world.timing().lease_micros / 10 * 9);
+        // A lease was last renewed up to one heartbeat before the fault, and a fast clock ends it early.
+        let timing = world.timing();
+        let lease =
+            SimDuration::from_micros((timing.lease_micros / 10 * 9).saturating_sub(timing.report_micros));
         let mut all: Vec<Disruption> = Vec::new();
         for (action, one @ &Intervention { at, ref command }) in actions.iter().enumerate() {
             for open in all.iter_mut().filter(|open| open.ended.is_none() && open.nodes.is_some()) {
