@@ -106,7 +106,7 @@ test('every action shows its cost and can be undone', async (t) => {
     assert.ok(pending > untouched.pending);
     const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
     assert.equal(baseline?.without.digest, untouched.digest);
-    await visited.untilText(new RegExp(`Pending jobs: ${pending}, or ${untouched.pending} without your changes\n`), 'Metrics');
+    await visited.untilText(new RegExp(`Pending jobs: ${pending}, or ${untouched.pending} with backfill\n`), 'Metrics');
     await visited.untilText(/Total wait up [\d.]+ hours so far/, 'Metrics');
     await visited.press('Close the strip');
     await visited.press('Show the gap: Backfill off');

@@ -46,7 +46,7 @@ test('backfill off and on again: the page says the difference that the command l
     const { baseline } = await onTheCommandLine(SMALL_CLUSTER, done, to, '--baseline');
     assert.deepEqual([page.sentence, page.with, page.without], [baseline.sentence, baseline.with, baseline.without]);
     assert.equal(page.without.digest, (await onTheCommandLine(SMALL_CLUSTER, done.slice(0, -1), to)).digest);
-    await visited.untilText(/Pending jobs: \d+, or \d+ without your changes/);
+    await visited.untilText(/Pending jobs: \d+, or \d+ (with backfill|without the changes)/);
   }
   await visited.press('About this model');
   await visited.press('Compare to the run without backfill');
@@ -62,7 +62,7 @@ test('a click swaps the courses, and another one stops the worker', FULL, async 
   const both = await compareAt(visited, 1200);
   for (const course of [both.without, both.with]) {
     if (course === both.without) await visited.press('About this model');
-    await visited.press(course === both.without ? 'Watch the run without your changes' : 'Back to your run');
+    await visited.press(course === both.without ? 'Watch the run without the changes' : 'Back to the changed run');
     await visited.until('the other course', (state) => state.digest === course.digest && state.baseline?.swapped === (course === both.without));
   }
   const closed = new Promise((resolve) => visited.page.workers()[0].once('close', resolve));
@@ -90,7 +90,7 @@ test('a phone has the explanation, the switch and the difference', FULL, async (
   await visited.press('Backfill');
   await compareAt(visited, 1800);
   await visited.untilText(/no job may pass job \d+\./, 'What is happening');
-  await visited.untilText(/Pending jobs: \d+, or \d+ without your changes/, 'Metrics');
+  await visited.untilText(/Pending jobs: \d+, or \d+ with backfill/, 'Metrics');
   await visited.press('Menu');
   await visited.press('Details');
   await visited.press('Metrics');

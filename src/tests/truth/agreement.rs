@@ -19,13 +19,8 @@ const DETECTION: SimDuration = SimDuration::from_secs(90);
 pub(super) fn comparisons(oracle: &Oracle<'_>) -> Result<(), String> {
     let Some(in_charts) = oracle.page.metrics.pending.baseline.as_deref().map(count) else { return Ok(()) };
     let (in_charts_name, view) = (&oracle.page.metrics.other, oracle.page.baseline.as_ref().unwrap());
-    // After a single action, the run without it is also the run without all of them.
-    let is_only_action =
-        oracle.page.metrics.references.len() == 1 && in_charts_name == "without your changes";
     let is_named = oracle.caption.title.to_lowercase().contains(&view.label.to_lowercase());
-    if *in_charts_name != view.label && !is_only_action
-        || oracle.caption.topic == Topic::Compared && !is_named
-    {
+    if *in_charts_name != view.label || oracle.caption.topic == Topic::Compared && !is_named {
         return Err(format!("only the charts compare with the run {in_charts_name}"));
     }
     let in_details =
@@ -72,7 +67,7 @@ fn after_two_actions_the_whole_page_compares_with_one_run() {
         visit.go_to(secs);
         visit.wait(8);
     }
-    assert_eq!(visit.metrics().other, "without your changes");
+    assert_eq!(visit.metrics().other, "without the changes");
 }
 
 #[test]

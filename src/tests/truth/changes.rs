@@ -27,13 +27,13 @@ fn each_change_is_compared_listed_and_taken_back() {
     let mut visit = Visit::open("v=1&scene=cluster");
     visit.press(Intent::Pause);
     for (intent, name) in [
-        (Intent::KillNode, "without your changes"),
-        (Intent::ToggleBackfill, "without your changes"),
+        (Intent::KillNode, "with n13 up"),
+        (Intent::ToggleBackfill, "without the changes"),
         (Intent::CompareWithout(Reference::LastChange), "with backfill"),
-        (Intent::Do(Command::SetArrivalRate(192)), "without your changes"),
+        (Intent::Do(Command::SetArrivalRate(192)), "without the changes"),
         (Intent::CompareWithout(Reference::LastChange), "at 104% load"),
-        (Intent::Kill(Thing::Rack(RackId(0))), "without your changes"),
-        (Intent::KillLeader, "without your changes"),
+        (Intent::Kill(Thing::Rack(RackId(0))), "without the changes"),
+        (Intent::KillLeader, "without the changes"),
     ] {
         take(&mut visit, intent);
         assert_eq!(visit.metrics().other, name);

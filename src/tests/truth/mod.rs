@@ -183,7 +183,7 @@ impl Visit {
         let compared = resources.resource::<Baseline>().view();
         // The name on the screen decides which run the numbers have to match.
         let baseline = compared.map(|view| {
-            let kept = if view.label == "without your changes" { 0 } else { earlier };
+            let kept = if view.label == "without the changes" { 0 } else { earlier };
             self.replays[kept.min(1)].advance(simulation.timeline(), &actions[..kept], view.difference.at);
             kept.min(1)
         });

@@ -1,6 +1,6 @@
 //! The metrics beside the scene: pending jobs and utilization, each with a sparkline and its value in the other run.
 
-use switchyard_actions::baseline::{Load, Reference};
+use switchyard_actions::baseline::Load;
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, minute, span, unit};
@@ -84,7 +84,7 @@ pub struct MetricsView {
     pub down: Option<(u64, u64)>,
     /// What the dashed line is.
     pub legend: Option<String>,
-    /// The other run's name, such as "without your changes". It is empty if there is none, or if that is far behind.
+    /// The other run's name, such as "with n13 up". It is empty if there is none, or if that is far behind.
     pub other: String,
     /// The name of each run that the visitor can compare with, in the order of `Reference::ALL`. The page fills them in.
     pub references: Vec<String>,
@@ -146,11 +146,7 @@ impl MetricsView {
             }
         };
         let outcomes = world.ledger().jobs;
-        let name = match comparison {
-            Some(_) if now.compares_all => Reference::UNCHANGED.to_owned(),
-            Some(comparison) => comparison.baseline.label.clone(),
-            None => String::new(),
-        };
+        let name = comparison.map(|comparison| comparison.baseline.label.clone()).unwrap_or_default();
         let legend = format!("The dashed line is the same run {name}");
         MetricsView {
             pending: metric(
@@ -263,7 +259,7 @@ mod tests {
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
         let line = &view.utilization.sparkline;
-        assert_eq!((&*view.other, line.marks.len()), ("without your changes", 1));
+        assert_eq!((&*view.other, line.marks.len()), ("with n01 up", 1));
         assert_eq!(line.labels.clone().unwrap(), ["50%", "100%", "7 min ago"]);
         assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.8]), Some(&[1.0, 1.0])));
     }

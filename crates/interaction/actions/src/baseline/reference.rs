@@ -19,9 +19,6 @@ pub enum Reference {
 impl Reference {
     pub const ALL: [Reference; 2] = [Reference::LastChange, Reference::AllChanges];
 
-    /// The name of the run that leaves out every change.
-    pub const UNCHANGED: &str = "without your changes";
-
     /// The names of the visitor's run and of the other one, such as "without backfill" and "with backfill".
     pub fn names(self, fleet: &Fleet, acts: &[Intervention], load: UsualLoad) -> [String; 2] {
         let (earlier, last) = split_last_act(acts);
@@ -32,7 +29,8 @@ impl Reference {
         let leaves_out_all = self == Reference::AllChanges || earlier.is_empty();
         match last {
             _ if leaves_out_all && acts.len() > 1 => {
-                ["with your changes", Self::UNCHANGED].map(str::to_owned)
+                // In an embed, they may be the author's.
+                ["with the changes", "without the changes"].map(str::to_owned)
             }
             [only] if let Some(new) = rate(only) => [new, earlier.iter().rev().find_map(rate).unwrap_or(100)]
                 .map(|rate| format!("at {}% load", load.at(rate))),

@@ -88,8 +88,6 @@ pub struct Situation {
     pub(crate) unaccepted: usize,
     pub(crate) comparison: Option<Comparison>,
     pub(crate) changes: Changes,
-    /// Whether the other run leaves out all of the visitor's changes.
-    pub(crate) compares_all: bool,
     /// The commands of the last action, and whether the visitor gave them.
     pub(crate) action: Vec<Intervention>,
     pub(crate) is_visitors: bool,
@@ -131,10 +129,6 @@ impl Situation {
             load: history[history.len() - 1],
             history,
             unaccepted: world.unaccepted().count(),
-            compares_all: !context.is_lab
-                && comparison.as_ref().zip(by_visitor.first()).is_some_and(|(comparison, first)| {
-                    !comparison.baseline.swapped && comparison.baseline.since == first.at
-                }),
             comparison,
             changes,
             action: action.to_vec(),
