@@ -13,6 +13,7 @@
   const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
   const COLORS = ['running', 'reserved', 'yours', 'surface'];
   const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
+  const ACTIONS = /^\s*((kill-node|kill-leader|partition|backfill|load|playback)([\s,]+\b|\s*$))+$/;
   const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until', 'scale'];
   const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'slides', 'label', 'hero', 'hint', 'story'];
   // A module has no currentScript, and a classic script no import.meta.
@@ -197,9 +198,9 @@
         if (!valid) settings.invalid = `${name}="${settings[name].slice(0, 80)}" must be ${expected}.`;
       };
       for (const [name, words] of Object.entries(WORDS)) {
-        if (settings.figure && name === 'controls') continue;
+        if (name === 'controls' && (settings.figure || ACTIONS.test(settings.controls))) continue;
         settings[name] ||= words[0];
-        check(name, words.includes(settings[name]), `one of ${words.join(', ')}`);
+        check(name, words.includes(settings[name]), `one of ${words.join(', ')}${name === 'controls' ? ', or a list of actions such as "kill-node backfill"' : ''}`);
       }
       check('seed', /^\d*$/.test(settings.seed), 'a non-negative integer');
       check('t', +settings.t >= 0 || !!settings.figure, 'a number of seconds');

@@ -6,6 +6,7 @@ mod check_cost;
 mod clip_replay;
 mod detour;
 mod discarded;
+mod embedded;
 mod frame;
 mod imports;
 mod last_restart;
@@ -84,6 +85,9 @@ pub(crate) struct Simulation {
     pub(crate) is_placeholder: bool,
     /// Whether the run came from a link.
     is_linked: bool,
+    /// In an embed, the actions that came with its link, and the period that it plays.
+    authored: Vec<Intervention>,
+    excerpt: Option<(SimTime, SimTime)>,
     /// Whether this is the default run, and the visitor has only watched it.
     is_untouched: bool,
     /// The simulated time at which the run was first shown.
@@ -131,6 +135,8 @@ impl Simulation {
             has_dropped_demand: false,
             is_placeholder: false,
             is_linked: false,
+            authored: Vec::new(),
+            excerpt: None,
             is_untouched: false,
             discarded: Vec::new(),
             imports: default(),

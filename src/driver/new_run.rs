@@ -113,6 +113,8 @@ impl Simulation {
         let scene = opening.scene();
         let mut next = Simulation::of(opening.source, opening.time).in_scene(scene);
         next.twin = opening.twin;
+        // Undoing a restart opens a link that has the author's actions and the reader's.
+        next.authored = std::mem::take(&mut self.authored);
         (next.swap, next.opened_at, next.is_linked) = (opening.swap, opening.start, true);
         let card = next.scene().and_then(|scene| Link::read(&scene.id.link()).ok()).unwrap_or_default();
         // Restart returns to the moment at which a scene asks its question.
@@ -259,6 +261,7 @@ pub(super) fn catching_up(
     actions.retain(|action| repeats(&action.command));
     next.timeline.repeat(actions);
     (next.opened_at, next.is_scenario_file) = (current.opened_at, current.is_scenario_file);
+    (next.authored, next.excerpt) = (current.authored.clone(), current.excerpt);
     next.playback.set_end(playback.end());
     next.playback.set_playing(playback.is_playing() && playback.stop_at().is_none());
     next.go_to(playback.seek_target().unwrap_or(world.now()));
@@ -398,6 +401,6 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
     if !to_slurm && next.world().asked_setting().backfill != backfill {
         next.timeline.apply(Command::SetBackfill(backfill), "")?;
     }
-    next.previous = RunSummary::of(old, &current.source.scenario);
+    next.previous = RunSummary::of(old, &current.prepared());
     Ok(next)
 }

@@ -114,6 +114,7 @@ fn apply_act(world: &mut World, act: &Act) -> Result<Option<String>, IntentError
     // A lesson goes on to explain its selection.
     let ends_selection = !world.resource::<Page>().is_in_lesson() && act.is_on_selection(&context);
     let mut simulation = world.resource_mut::<Simulation>();
+    simulation.leave_excerpt();
     let notice = simulation.apply_action(action);
     simulation.pace(act.pacing());
     if ends_selection {

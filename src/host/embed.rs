@@ -43,7 +43,7 @@ fn apply_surroundings(
         look.0 = if now.light { Theme::Light } else { Theme::Dark };
     }
     (reduced.0, seen.0) = (now.reduced_motion, now.in_sight);
-    page.options.controls = now.controls;
+    (page.options.controls, page.options.hidden_actions) = (now.controls, now.hidden_actions);
 }
 
 /// With reduced motion, a visit without a link starts paused.

@@ -55,7 +55,7 @@ fn tell(
     let before = std::mem::replace(seen, Seen::of(world));
     if !std::mem::replace(jumping, simulation.playback.fast_forward_target().is_some()) && !to_goal.0 {
         // Skip captions during a lab, whose steps already describe each action.
-        let planned = &simulation.source.scenario.interventions;
+        let planned = &simulation.prepared();
         let news = before.news(world, planned, page.options.captions() && !page.is_in_lesson()).into_iter();
         for (topic, text) in news.filter(|(topic, _)| *topic != Topic::Act || !page.is_in_lesson()) {
             announcer.offer(topic, &text, now);

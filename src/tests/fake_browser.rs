@@ -40,6 +40,8 @@ pub(super) struct Contents {
     /// Whether this is a figure in a host page, for a visitor who prefers reduced motion.
     pub(super) is_still_figure: bool,
     pub(super) controls: Controls,
+    /// The link that an embed's author gave it.
+    pub(super) figure_start: Option<String>,
     /// The blocks of HTML on the page, by name.
     pub(super) blocks: BTreeMap<String, Value>,
     /// What the tab keeps across a reload, by name.
@@ -193,7 +195,7 @@ impl Platform for FakeBrowser {
     }
 
     fn figure_start(&self) -> Option<String> {
-        None
+        self.contents().figure_start.clone()
     }
 
     fn show_opening(&self, _: &str, _: &str, _: f64, _: bool) -> String {

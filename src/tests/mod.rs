@@ -3,6 +3,7 @@
 
 mod close_up;
 mod details;
+mod embed;
 mod fake_browser;
 mod findings;
 mod four_actions;

@@ -147,6 +147,7 @@ impl PageSources<'_> {
             story.iter().filter(|story| !story.focus.shows_gap).flat_map(|story| &story.focus.subjects);
         let in_caption =
             subjects.find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
+        let period = scene_view.strip.as_ref().and_then(|strip| strip.period);
         let mut bar = ActionBarView::of(world, self.pace());
         if page.layers().settings {
             bar.daemons.trials = trials(world);
@@ -173,8 +174,8 @@ impl PageSources<'_> {
             is_framed: browser.surroundings().framed,
             has_manual: browser.has_manual(),
             has_essay: browser.has_essay(),
-            timeline: match scene_view.strip.as_ref().and_then(|strip| strip.period) {
-                Some(period) => TimelineView::over(simulation.timeline(), period.from, period.to),
+            timeline: match period.map(|period| (period.from, period.to)).or(simulation.excerpt()) {
+                Some((from, to)) => TimelineView::over(simulation.timeline(), from, to),
                 None => TimelineView::of(simulation.timeline()),
             },
             lab: None,
@@ -232,10 +233,10 @@ impl PageSources<'_> {
             }
         };
         if let TabView::Events(events) = &mut view {
+            let prepared = simulation.prepared();
             for line in &mut events.lines {
                 if let Some(switchyard_sim::Event::Intervened(command)) = &line.event {
-                    let planned = &simulation.source.scenario.interventions;
-                    line.words = attributed(world, planned, line.secs, command);
+                    line.words = attributed(world, &prepared, line.secs, command);
                 }
             }
         }
@@ -274,6 +275,8 @@ impl PageSources<'_> {
         view.bar.can_check = simulation.source.has_recorded_waits();
         // The caption can change while the rest of the view doesn't.
         view.scene.controls.clone_from(&scene_view.controls);
+        view.scene.hide_actions(self.page.options.hidden_actions);
+        view.bar.offers_replay = simulation.has_played_excerpt();
         view.present = self.page.presentation().map(|_| presenter.view());
         view.choose_gold(self.captions.shown());
         view.baseline_progress = baseline.progress();

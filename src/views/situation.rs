@@ -97,8 +97,10 @@ pub(crate) fn observe(
     }
     *last = Some((inputs, time.elapsed_secs_f64()));
     let (scenario, previous) = (&simulation.source.scenario, simulation.previous.as_ref());
+    let prepared = simulation.prepared();
     let context = Context {
         scenario,
+        prepared: &prepared,
         baseline,
         effects,
         previous,
@@ -123,6 +125,7 @@ pub(crate) fn observe(
     if let Some(lab) = labs.view().filter(|_| files.scene.is_none()) {
         observed.scene.adapt_to_lab(lab, simulation.as_run());
     }
+    observed.scene.is_precomputed |= simulation.excerpt().is_some();
     observed.story = observed.scene.caption.clone().or(story);
     observed.situation = Some(situation);
 }

@@ -60,16 +60,20 @@ for (const [name, contents] of Object.entries(ENTRIES)) {
 test('the snippets of the manual do what it says', FULL, async (t) => {
   const manual = await readFile(new URL('../../docs/embed/element.md', import.meta.url), 'utf8');
   const [, quickStart] = documented('Quickstart', 'embed/choose.md');
-  const [moment, css, script, frame, ...untested] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map((match) => match[1]);
+  const [moment, css, event, script, frame, ...untested] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map((match) => match[1]);
   assert.deepEqual(untested, []);
   const host = await visitHost(t, quickStart, {
-    files: { '/moment': `<!doctype html><style>${css}</style>${moment}`, '/frame': frame, '/snippet.js': script },
+    files: { '/moment': `<!doctype html><style>${css}</style>${moment}`, '/event': `<!doctype html><script src="/switchyard/embed.js"></script>${event}`, '/frame': frame, '/snippet.js': script },
   });
   const { page, origin } = host;
   await page.getByRole('button', { name: 'Start' }).click();
   await (await host.embedded()).untilText(/Kill a node/);
   await page.goto(`${origin}/frame`);
   await (await host.embedded()).until('the lab', (state) => state.lab?.name === 'backfill');
+
+  await page.goto(`${origin}/event`);
+  await page.getByRole('button', { name: 'Start' }).click();
+  await (await host.embedded()).locate('Replay');
 
   await page.goto(`${origin}/moment`);
   const reserved = await page.locator('switch-yard').boundingBox();

@@ -38,7 +38,7 @@ test('a pasted round robin exercise is revealed with a clicker, and survives a r
   await untilWaits(visited, '? ? ? ?');
   await visited.press('Menu');
   await visited.press('Present');
-  await page.locator('.slide').waitFor();
+  await page.locator('[data-presenting="true"]').waitFor();
   for (let press = 0; press < 3; press += 1) await page.keyboard.press('PageDown');
   await untilWaits(visited, '? 1 ? ?');
   await page.keyboard.press('PageUp');
@@ -79,6 +79,6 @@ test('on a phone, an invalid cell keeps the schedule, an edit can be undone, and
   const link = await page.locator('#classroom [readonly]').first().inputValue();
   await page.keyboard.press('Escape');
   await page.goto(link);
-  await page.getByRole('button', { name: /Job 3: 1 node for 20 minutes from 00:10/ }).waitFor();
+  await page.getByRole('button', { name: /Job C: 1 node for 20 minutes from 00:10/ }).waitFor();
   assertNoErrors(visited);
 });

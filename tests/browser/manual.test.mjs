@@ -50,7 +50,7 @@ test('a search leads to a formula, in the fonts and colours of the page', PUBLIS
 test('the chapter on embedding runs its example', { ...PUBLISHED, ...FULL }, async (t) => {
   const page = await newTab(t);
   await page.goto(`${await siteAddress()}manual/embed/element.html`);
-  await page.locator('switch-yard').scrollIntoViewIfNeeded();
+  await page.locator('switch-yard').first().scrollIntoViewIfNeeded();
   await untilStatus(page, 'ready');
   assert.equal(await (await yardAt(page)).evaluate((yard) => yard.current?.t), 1800);
 });

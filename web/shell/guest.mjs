@@ -1,5 +1,6 @@
 // What the app asks of its surroundings (src/host/embed.rs): options, the visitor's preferences, and ways out of a frame.
 
+import { ACTIONS } from './chosen-controls.mjs';
 import { element } from './elements.mjs';
 import { shareGestures, shareWheel } from './gestures.mjs';
 import { applyHostColors, themeOfSurface } from './host-colors.mjs';
@@ -29,6 +30,7 @@ export function surroundings() {
     document.fullscreenEnabled,
     document.fullscreenElement,
     options.hero,
+    ...Object.keys(ACTIONS).map((action) => !options.actions.includes(action)),
   ].reduce((bits, isSet, place) => (isSet ? bits | (1 << place) : bits), 0);
 }
 

@@ -1,5 +1,6 @@
 // The closed list of a host's requests: checks one, and words it for the app. docs/messages.schema.json states the same rules.
 
+import { readControls } from './chosen-controls.mjs';
 import { indexOf, NODE_LABEL, TARGET, thingOf } from './target.mjs';
 
 /** @typedef {{ expected: string, fits: (value: unknown) => boolean }} Rule */
@@ -20,6 +21,8 @@ const integer = (least, most) => ({ expected: `an integer from ${least} to ${mos
 const text = (most) => ({ expected: `a string of up to ${most} characters`, fits: (value) => typeof value === 'string' && value.length <= 2 * most && [...value].length <= most });
 /** @type {(...words: unknown[]) => Rule} */
 const oneOf = (...words) => ({ expected: `one of ${words.join(', ')}`, fits: (value) => words.includes(value) });
+/** @type {Rule} */
+const CONTROLS = { expected: 'one of full, minimal, none, or a list of actions', fits: (value) => Boolean(readControls(value)) };
 /** @type {(rule: Rule) => Rule} */
 const optional = ({ expected, fits }) => ({ expected, fits: (value) => value === undefined || fits(value) });
 /** @type {(rule: Rule) => Rule} The copy makes `every` visit the holes of a sparse array. */
@@ -87,7 +90,7 @@ const FORMS = {
   setPolicy: act({ policy: text(200) }, ({ policy }) => ({ set_policy: policy })),
   getState: { rules: {}, line: () => 'state' },
   setState: { rules: { link: text(32_000) }, line: ({ link }) => `open ${link}` },
-  setOptions: { rules: { theme: optional(oneOf('auto', 'dark', 'light')), controls: optional(oneOf('full', 'minimal', 'none')), displayScale: optional(number(1, 4)), colors: optional(text(2000)) }, line: () => 'state' },
+  setOptions: { rules: { theme: optional(oneOf('auto', 'dark', 'light')), controls: optional(CONTROLS), displayScale: optional(number(1, 4)), colors: optional(text(2000)) }, line: () => 'state' },
 };
 
 export const TYPES = [...Object.keys(FORMS), 'command'];

@@ -1,7 +1,8 @@
 // The options in the page's query, `?embed=1&controls=minimal&theme=dark`, which a host may change later.
 
+import { ACTIONS, readControls } from './chosen-controls.mjs';
+
 const THEMES = /** @type {const} */ (['auto', 'dark', 'light']);
-const CONTROLS = /** @type {const} */ (['full', 'minimal', 'none']);
 
 /** Some hosts drop the query when they redirect, so the element repeats it in the name of its frame. */
 export const query = new URLSearchParams(location.search || (window.top !== window && window.name.match(/^switchyard(\?[^#]*)/)?.[1]) || '');
@@ -14,7 +15,9 @@ export const options = {
   framed: window.top !== window,
   hero: window.top !== window && query.get('hero') === '1',
   theme: THEMES.find((word) => word === query.get('theme')) ?? 'auto',
-  controls: CONTROLS.find((word) => word === query.get('controls')) ?? (embed ? 'minimal' : 'full'),
+  controls: /** @type {'full' | 'minimal' | 'none'} */ (embed ? 'minimal' : 'full'),
+  actions: Object.keys(ACTIONS),
+  ...readControls(query.get('controls')),
   /** The host's colors by role, such as `running:teal;surface:ivory`. */
   colors: query.get('colors') ?? '',
   /** Whether the host is a slide deck. */
@@ -31,7 +34,7 @@ export function setOptions({ theme, controls, displayScale, colors }) {
   options.colors = String(colors ?? options.colors);
   options.displayScale = Number(displayScale ?? options.displayScale);
   options.theme = THEMES.find((word) => word === theme) ?? options.theme;
-  options.controls = CONTROLS.find((word) => word === controls) ?? options.controls;
+  Object.assign(options, readControls(controls));
   for (const listener of listeners) listener();
 }
 

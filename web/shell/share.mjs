@@ -18,6 +18,8 @@ const WITH_SCRIPT = 'The link includes your script exactly as shown above.';
  * @property {string | null} [standaloneScene] the scene's name, if it has no cluster for a hero or a figure to show
  * @property {'needed' | 'included' | null} [ownFiles] whether the link asks for the visitor's files, or contains one
  * @property {import('./share/scripts.mjs').Withheld | null} [withheld]
+ * @property {string[] | null} [actions] the actions that the visitor has used, or null outside the ordinary cluster
+ * @property {number | null} [firstChange] in simulated seconds
  * @property {string | null} [caption] the headline for this moment of the run, outside labs and incidents
  */
 

@@ -1,12 +1,16 @@
 //! Keeps the link to the current view up to date in every frame.
 
+use std::collections::BTreeSet;
+
 use bevy::prelude::*;
+use switchyard_actions::baseline::visitor_acts;
 use switchyard_cluster3d::camera::Orbit;
 use switchyard_controls::intent::Tab;
 use switchyard_controls::location::Workspace;
 use switchyard_link::{Camera, Display, Files, Link, Origin, report};
 use switchyard_model::Price;
 use switchyard_view::captions::Topic;
+use switchyard_view::embed::Action;
 
 use super::Share;
 use crate::driver::Simulation;
@@ -15,6 +19,7 @@ use crate::features::compare::Comparison;
 use crate::features::forecast::Forecast;
 use crate::features::labs::Labs;
 use crate::platform::browser::Browser;
+use crate::state::display::Observed;
 use crate::state::extras::StateExtras;
 use crate::state::link::{Opener, RunLink, address, shown};
 use crate::state::messages::Interacted;
@@ -38,7 +43,7 @@ pub(super) fn update(
     (labs, comparison, forecast, planning): (Res<Labs>, Res<Comparison>, Res<Forecast>, Res<Planning>),
     (opener, mut extras): (NonSend<Opener>, ResMut<StateExtras>),
     (mut interactions, mut share_requests): (MessageReader<Interacted>, MessageReader<Share>),
-    (link_state, captions): (Res<State<LinkState>>, Res<Captions>),
+    (link_state, captions, observed): (Res<State<LinkState>>, Res<Captions>, Res<Observed>),
     mut cache: Local<Cache>,
 ) {
     let is_opening = *link_state == LinkState::Opening;
@@ -113,12 +118,16 @@ pub(super) fn update(
         // A link has the selection, but not a notice that may be covering the story.
         let caption =
             if captions.shown().topic == Topic::Selection { captions.shown() } else { captions.story() };
+        let taken = visitor_acts(time.world(), &source.scenario);
+        let used = BTreeSet::from_iter(taken.iter().filter_map(|action| Action::of(&action.command)));
         let options = serde_json::json!({
             "opensEmbed": tab == Share::Embed,
             "canExport": true,
             "canHandOut": scene.and_then(|scene| scene.session.as_ref()?.exercise()).is_some(),
             "standaloneScene": scene.filter(|scene| scene.covers_cluster()).map(|scene| scene.id.title()),
             "ownFiles": origin.and_then(|origin| shown::own_files(origin, contains_own_file)),
+            "actions": (!page.is_in_lesson() && observed.scene.name.is_none()).then_some(used),
+            "firstChange": taken.first().filter(|_| !page.is_in_lesson()).map(|first| first.at.as_secs_f64()),
             "caption": (!page.is_in_lesson()).then_some(&caption.title),
         });
         let (link, about) = (shown::for_sharing(&browser), origin.map_or("", Origin::about));

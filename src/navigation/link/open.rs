@@ -48,6 +48,12 @@ impl LinkTargets<'_, '_> {
         // A lab has filled in the display.
         let Link { display, compared, what_if, forecast, draft, omits_script, .. } = opening.link.clone();
         let session = self.simulation.take_link(opening);
+        if request.link.is_embedded {
+            self.simulation.credit_author();
+            if request.link.replay && self.page.options.controls != Controls::Full {
+                self.simulation.play_excerpt(&request.link);
+            }
+        }
         self.simulation.has_dropped_demand |= request.has_dropped_demand;
         self.simulation.scene_builder.color_by(display.colors.unwrap_or(Display::COLORS));
         self.labs.take_link(pending.lab, session, self.simulation.run_id);

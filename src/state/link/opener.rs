@@ -80,6 +80,8 @@ impl Opener {
     }
 
     pub(crate) fn start(&mut self, mut request: Request) {
+        // A link without a text is one that the page has kept of the reader's own run.
+        request.link.is_embedded = request.arrival.text.is_some() && self.browser.surroundings().framed;
         request.link.questions &= self.browser.has_controls();
         (self.state, self.failure) = (OpenerState::Requested(Box::new(request)), None);
     }

@@ -4,6 +4,7 @@ import { PALETTE } from '../../figure/style.js';
 import { make } from '../make.mjs';
 import { embeddedPage } from '../public-address.mjs';
 import { FORMATS } from './code.mjs';
+import { excerptOptions } from './excerpt.mjs';
 import { downloadOf, kindsFor, RACKS } from './kinds.mjs';
 import { posterName, savePoster } from './poster.mjs';
 import { paintPreview, showPreview } from './preview.mjs';
@@ -28,6 +29,7 @@ export function embedPanel(fragment, about, run) {
   const kinds = kindsFor(fragment, run);
   const aboutFiles = run.ownFiles ? { needed: NEEDS_FILES, included: about }[run.ownFiles] : '';
   const kind = make('select', { onchange: showKind }, ...kinds.map(({ name }) => make('option', {}, name)));
+  const excerpt = excerptOptions(fragment, run, showKind);
   const theme = choice('Theme', { '': 'Match my page', light: 'Light', dark: 'Dark' }, update);
   const format = choice('Format', Object.fromEntries(Object.keys(FORMATS).map((name) => [name, name])), update);
   const swatches = make('div', { className: 'swatches', role: 'group', ariaLabel: 'Colors' });
@@ -41,6 +43,12 @@ export function embedPanel(fragment, about, run) {
   const save = make('button', { onclick: saveAndTell }, 'Save poster');
   let isSaving = false;
 
+  /** Only the first kind is the app with its controls. */
+  function chosenKind() {
+    const chosen = kinds[kind.selectedIndex];
+    return chosen === kinds[0] ? { ...chosen, attributes: { ...chosen.attributes, ...excerpt.attributes() } } : chosen;
+  }
+
   async function saveAndTell() {
     if (isSaving) return;
     [isSaving, status.textContent] = [true, 'Drawing the poster…'];
@@ -52,7 +60,8 @@ export function embedPanel(fragment, about, run) {
   }
 
   function showKind() {
-    const { attributes, colors, note } = kinds[kind.selectedIndex];
+    const { attributes, colors, note } = chosenKind();
+    excerpt.element.hidden = kind.selectedIndex > 0;
     warning.textContent = note ?? aboutFiles;
     swatches.replaceChildren(...Object.entries(colors).map(([name, label]) => {
       const input = make('input', { type: 'color', name, oninput() { picked.set(name, input.value); update(); } });
@@ -66,7 +75,7 @@ export function embedPanel(fragment, about, run) {
   }
 
   function update() {
-    const { attributes, colors: roles } = kinds[kind.selectedIndex];
+    const { attributes, colors: roles } = chosenKind();
     const chosen = [...picked].filter(([role]) => role in roles);
     /** @type {Record<string, string>} */
     const swatch = { ...(!attributes.figure && HERO_JOBS), ...('hero' in attributes && { surface: RACKS }), ...Object.fromEntries(chosen) };
@@ -77,7 +86,7 @@ export function embedPanel(fragment, about, run) {
     for (const input of swatches.querySelectorAll('input')) input.value = swatch[input.name] ?? DEFAULTS[input.name][Number(shown === 'dark')];
     paintPreview(preview, shown, colors);
     const { write, advice, posterPlace } = FORMATS[format.value];
-    // The picture goes with the caption: both describe the prepared moment.
+    // The picture goes with the caption: both describe the outcome.
     const poster = attributes.label && posterPlace && posterName(fragment);
     save.hidden = !poster;
     field.value = write({ page: embeddedPage(), attributes: { ...attributes, ...(poster && { poster }), ...(fixed && { theme: fixed }) }, colors });
@@ -88,7 +97,7 @@ export function embedPanel(fragment, about, run) {
   showKind();
   const buttons = make('div', { className: 'buttons' }, make('button', { className: 'gold', onclick: copy }, 'Copy embed code'), save);
   const element = make('div', { className: 'embed' },
-    make('div', { className: 'options' }, make('label', {}, 'Embed as', kind), warning, make('div', {}, make('h2', {}, 'Theme'), theme.element), palette),
+    make('div', { className: 'options' }, make('label', {}, 'Embed as', kind), warning, excerpt.element, make('div', {}, make('h2', {}, 'Theme'), theme.element), palette),
     preview,
     make('div', { className: 'code' }, make('h2', {}, 'Code'), format.element, field, download, buttons, status));
   return { element, update };

@@ -15,7 +15,7 @@ const NOT_FOR_HERO = /^(paused|event|end|tab|sel|open|cam)=/;
  * @property {string} [note] what the author may not expect
  */
 
-/** @typedef {Pick<import('../share.mjs').Options, 'standaloneScene' | 'ownFiles' | 'caption'>} Run */
+/** @typedef {Pick<import('../share.mjs').Options, 'standaloneScene' | 'ownFiles' | 'caption' | 'actions' | 'firstChange'>} Run */
 
 /** A hero only takes the hue of this color, so its swatch starts out as dark as the racks. */
 export const RACKS = '#2b2b2b';

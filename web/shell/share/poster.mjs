@@ -26,7 +26,7 @@ export function posterName(state) {
   return `switchyard-${hash.toString(36)}.${imageFormat()}`;
 }
 
-/** @param {HTMLElement} box the preview @param {string} state */
+/** @param {HTMLElement} box the preview @param {string} state of the moment to show */
 export async function savePoster(box, state) {
   const element = box.querySelector('switch-yard');
   if (!element) throw new Error('The preview isn’t loaded.');
@@ -42,7 +42,7 @@ export async function savePoster(box, state) {
     frame.addEventListener('pagehide', () => reject(new Error('The preview was closed.')));
     frame.switchyardShell.studio.drawFrames(canvas, settings, { count: 1, signal: new AbortController().signal }).then(resolve, reject);
   });
-  await drawn.finally(() => element.isConnected && element.setState(state));
+  await drawn.finally(() => element.isConnected && element.setState(element.getAttribute('state') ?? state));
   roundOpacity(canvas);
   download(posterName(state), await new Promise((resolve) => canvas.toBlob(/** @type {BlobCallback} */ (resolve), `image/${format}`, QUALITY)));
 }

@@ -23,7 +23,7 @@ use crate::inference::is_scaled_down;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
-use crate::words::{clock, counted, counted_are, node_name, term_name};
+use crate::words::{capitalised, clock, counted, counted_are, node_name, term_name};
 
 pub use self::lines::{EventLine, EventsView};
 
@@ -134,6 +134,16 @@ pub fn mark(world: &World, event: &Event) -> Mark {
         | Event::Ordered(_) => Mark::Switch,
         Event::Answered { .. } => Mark::Check,
         Event::Regrouped { .. } => Mark::Election,
+    }
+}
+
+/// The tooltip of an event's icon on a time axis. It doesn't say who acted, which the world doesn't know.
+pub fn axis_words(world: &World, event: &Event) -> String {
+    match event {
+        Event::Intervened(command) => {
+            capitalised(&describe_command(world.fleet(), world.names(), command).predicate)
+        }
+        _ => sentence(world, event),
     }
 }
 

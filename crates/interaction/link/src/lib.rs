@@ -100,6 +100,8 @@ pub struct Link {
     pub present: Option<Presentation>,
     /// The index of the demonstration's slide.
     pub slide: Option<usize>,
+    /// Whether it is being opened in an embed, whose reader didn't take its actions. This isn't a key.
+    pub is_embedded: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

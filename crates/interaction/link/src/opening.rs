@@ -13,11 +13,14 @@ use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;
-use switchyard_sim::{Intervention, LateStart};
+use switchyard_sim::{Command, Intervention, LateStart};
 
 use super::{Camera, Display, Files, Link, LinkError, Positions, SPEED, implied_scene};
 
 const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages in flight");
+
+/// In an embed, this replaces "Your job" for a job that the author added.
+const AUTHORS_JOB: &str = "Job A";
 
 #[derive(Debug)]
 enum Task {
@@ -70,8 +73,17 @@ impl Opening {
             None => RunSource { from: None, ..source.clone() }.loaded_world()?.into(),
         };
         link.find_nodes(world.shared_fleet())?;
-        link.acts =
-            link.acts.map(|acts| acts.iter().map(|act| link.origin.positions.reveal_in(act)).collect());
+        let prepare = |act| {
+            let mut act = link.origin.positions.reveal_in(act);
+            if let Command::SubmitJob(job) = &mut act.command
+                && link.is_embedded
+                && job.yours
+            {
+                job.label.get_or_insert_with(|| AUTHORS_JOB.into());
+            }
+            act
+        };
+        link.acts = link.acts.as_ref().map(|acts| acts.iter().map(prepare).collect());
         let retrace = lab.map(|lab| Retrace::new(lab, source.clone(), &link.path, link.step.clone()));
         let mut opening = Opening {
             late_start: source.from.map(|at| source.late_start(at)).transpose()?,

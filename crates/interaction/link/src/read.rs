@@ -357,6 +357,7 @@ impl Link {
             },
             speed: keys.get("speed", "a number", number)?.map(pace::clamp),
             paused: keys.flag("paused")?,
+            replay: keys.flag("replay")?.unwrap_or(false),
             display: keys.display(),
             compared: keys.compared()?,
             what_if: keys.question()?,
@@ -364,6 +365,7 @@ impl Link {
             draft: keys.text("draft").map(str::to_owned),
             omits_script: keys.flag("script_omitted")?.unwrap_or(false),
             page: None,
+            is_embedded: false,
             present,
             slide: keys.get("slide", "a slide number, starting at 1", |text| {
                 text.parse::<usize>().ok()?.checked_sub(1)

@@ -40,6 +40,9 @@ pub(crate) fn action_bar_ui(
         _ => html::show(ui, "playback", playback(ctx, view, layout.kind)),
     }
     show_actions(out);
+    if layout.has_latest_in_bar {
+        html::show(ui, "latest change", crate::changes::latest(ctx, &view.metrics.changes, false));
+    }
     if layout.actions != ActionsPlace::BesidePlayback {
         html::show(ui, "timeline", text("div", "").reported_as("timeline"));
     }
@@ -49,7 +52,10 @@ pub(crate) fn action_bar_ui(
 fn end(ctx: &Context, view: &PageView, kind: LayoutKind, around: Surroundings) -> Vec<Element> {
     Vec::from_iter(match &view.lab {
         _ if around.controls == Controls::Minimal => {
-            let changes = view.is_plain_embed().then(|| crate::changes::menu_button(ctx, view)).flatten();
+            // An author who chose the actions didn't choose Undo and Repair, so those wait for the reader's own change.
+            let has_menu = view.options.hidden_actions.is_empty() || view.metrics.changes.has_own;
+            let changes =
+                (view.is_plain_embed() && has_menu).then(|| crate::changes::menu_button(ctx, view)).flatten();
             let demos = view.present.as_ref().map(|present| demonstrations(ctx, present));
             return changes.into_iter().chain(demos).chain([enlarge_button(around.full_screen)]).collect();
         }

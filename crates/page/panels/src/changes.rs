@@ -21,18 +21,20 @@ use crate::ui_colors::UiColors;
 const ROW_HEIGHTS: [f32; 2] = [760.0, 850.0];
 
 impl PageView {
-    /// Leaves one control gold. A demonstration, Details and the caption come first, then the scene's controls, and then Repair all.
+    /// Leaves one control gold. A demonstration, Replay, Details and the caption come first, then the scene's controls, and then Repair all.
     pub fn choose_gold(&mut self, caption: &Caption) {
         let has_phases = self.has_phases();
         let changes = &mut self.metrics.changes;
         let keeps_repair = matches!(caption.topic, Topic::Selection | Topic::NoQuorum);
         let is_taken = has_phases
+            || self.bar.offers_replay
             || self.tab.as_ref().is_some_and(TabView::has_main_button)
             || caption.offers.iter().any(|offer| offer.is_main && (keeps_repair || !changes.replaces(offer)));
         if is_taken {
             self.scene.controls.iter_mut().for_each(SceneControl::demote);
         }
         changes.is_main = changes.can_repair
+            && changes.has_own
             && !is_taken
             && self.lab.is_none()
             && self.scene.panel.is_none()
@@ -64,7 +66,7 @@ pub(crate) fn list(ctx: &Context, view: &PageView) -> Element {
 }
 
 /// The newest change and its cost, for a page whose list is in a menu. It keeps its room while it is empty.
-pub(crate) fn latest(ctx: &Context, changes: &Changes) -> Element {
+pub(crate) fn latest(ctx: &Context, changes: &Changes, has_remedy: bool) -> Element {
     let parts = changes.rows.first().into_iter().flat_map(|change| {
         let mark = mark_icon(change.mark, UiColors::of_context(ctx));
         let repaired = change.is_repaired.then(|| text("span.repaired", "(repaired)"));
@@ -74,7 +76,14 @@ pub(crate) fn latest(ctx: &Context, changes: &Changes) -> Element {
             .chain([unseen(": ")])
             .chain(cost(change))
     });
-    group("p.latest-change", parts).set("data-key", "latest change")
+    let remedy = changes.rows.first().filter(|_| has_remedy).and_then(remedy);
+    group("div.latest-change", [group("p", parts)]).with(remedy).set("data-key", "latest change")
+}
+
+fn remedy(change: &Change) -> Option<Element> {
+    let (verb, intent) = change.remedy.as_ref()?;
+    let name = format!("{verb}: {}", change.label);
+    Some(Control::new(&name, Look::Plain).label(verb).html().sends(intent).closes_menu())
 }
 
 fn cost(change: &Change) -> Option<Element> {
@@ -111,12 +120,8 @@ fn rows(ctx: &Context, changes: &[Change]) -> Vec<Element> {
         } else {
             text("p", &change.label).set("title", &change.about)
         };
-        let remedy = change.remedy.as_ref().map(|(verb, intent)| {
-            let name = format!("{verb}: {}", change.label);
-            Control::new(&name, Look::Plain).label(verb).html().sends(intent).closes_menu()
-        });
         group("div.change-row", [mark_icon(change.mark, UiColors::of_context(ctx)), label])
-            .with(remedy.or_else(|| change.is_repaired.then(|| text("span.repaired", "Repaired"))))
+            .with(remedy(change).or_else(|| change.is_repaired.then(|| text("span.repaired", "Repaired"))))
             .with(cost(change))
             .with(
                 change
@@ -153,7 +158,7 @@ pub(crate) fn comparison_items(view: &PageView) -> Vec<Element> {
             items.push(menu_choice(&label, *name == baseline.label, &[Intent::CompareWithout(reference)]));
         }
         let label = match baseline.swapped {
-            true => "Watch your run".to_owned(),
+            true => "Watch the changed run".to_owned(),
             false => format!("Watch the run {}", names.first().unwrap_or(&baseline.label)),
         };
         items.push(menu_item(&label, &Intent::SwapBaseline));

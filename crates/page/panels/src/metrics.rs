@@ -11,12 +11,25 @@ use crate::changes;
 use crate::html::{Element, group, room, text, unseen};
 use crate::metric_charts::{framed_sparkline, time_axis};
 use crate::numbers::{cost, figure, metric};
-use crate::page::{MetricsPlace, PageView};
+use crate::page::{Layout, LayoutKind, MetricsPlace, PageView};
 use crate::widgets::paint_card;
 
-pub(crate) fn metrics(ui: &Ui, page: &PageView, place: MetricsPlace, has_changes: bool) -> Element {
+pub(crate) fn metrics(
+    ui: &Ui,
+    page: &PageView,
+    layout: &Layout,
+    place: MetricsPlace,
+    has_changes: bool,
+) -> Element {
     let MetricsPlace::Column { is_large } = place else {
-        return row(ui, page, place == MetricsPlace::Card, has_changes);
+        let has_latest = page.lab.is_none()
+            && page.scene.lead.is_none()
+            && page.tab.is_none()
+            && !layout.has_latest_in_bar;
+        // A phone's list of changes is in a menu, so the repair is here too.
+        let has_remedy = layout.kind == LayoutKind::Phone;
+        let latest = has_latest.then(|| changes::latest(ui.ctx(), &page.metrics.changes, has_remedy));
+        return row(ui, page, place == MetricsPlace::Card, has_changes).with(latest);
     };
     let (ctx, view) = (ui.ctx(), &page.metrics);
     let third =
@@ -29,7 +42,7 @@ pub(crate) fn metrics(ui: &Ui, page: &PageView, place: MetricsPlace, has_changes
         return column.with([changes::list(ctx, page)]);
     }
     column
-        .with(page.lab.is_none().then(|| changes::latest(ctx, &view.changes)))
+        .with(page.lab.is_none().then(|| changes::latest(ctx, &view.changes, false)))
         .with(has_changes.then(|| changes::menu_button(ctx, page)).flatten())
 }
 
@@ -47,14 +60,12 @@ fn row(ui: &Ui, page: &PageView, is_card: bool, has_changes: bool) -> Element {
     let third = page.scene.lead.as_ref().map(|lead| &lead.number).or(third_number(view)).filter(|_| is_card);
     let both = [("pending chart", &view.pending), ("utilization chart", &view.utilization)];
     let changes = has_changes.then(|| group("div.row-end", changes::menu_button(ctx, page)));
-    let has_latest = page.lab.is_none() && page.scene.lead.is_none() && page.tab.is_none();
     group(
         "div.metrics.row",
         both.map(|(name, one)| metric(one, &view.other, framed_sparkline(ui, name, &one.sparkline))),
     )
     .with(third.map(|number| cost(number, number.about)))
     .with(changes.map(|end| end.set("data-key", "changes")))
-    .with(has_latest.then(|| changes::latest(ctx, &view.changes)))
     .set("data-card", is_card)
     .reported_as("metrics row")
 }

@@ -29,7 +29,7 @@ use switchyard_view::scenes::SceneView;
 use switchyard_view::timeline::TimelineView;
 
 pub use self::layout::MIDDLE;
-pub(crate) use self::layout::{ActionsPlace, Layout, LayoutKind, MetricsPlace, ONE_ROW};
+pub(crate) use self::layout::{ActionsPlace, FEW_ACTIONS, Layout, LayoutKind, MetricsPlace, ONE_ROW};
 use self::parts::Parts;
 use crate::cards::cards_ui;
 use crate::context_menu::menu_ui;
@@ -137,6 +137,7 @@ impl PageUi {
         let parts = Parts { ctx, view, caption, stage, layout };
         layout.arrange(ctx);
         html::arrange(ctx, "data-presenting", view.present.is_some());
+        html::arrange(ctx, "data-embed", view.is_plain_embed());
         let scene = room(ctx, "small scene").or_else(|| room(ctx, "scene"));
         let mut free = scene.unwrap_or(ctx.content_rect());
         parts.draw_top();

@@ -20,6 +20,10 @@ struct Playback<'a> {
 }
 
 pub(crate) fn playback(ctx: &Context, view: &PageView, kind: LayoutKind) -> Element {
+    if view.bar.offers_replay {
+        let replay = Control::new("Replay", Look::Gold).icon(Some(Icon::Again));
+        return group("div.replay", [replay.button(&Intent::SameStartAgain, "Play it again")]);
+    }
     let (is_desktop, is_phone) = (kind == LayoutKind::Desktop, kind == LayoutKind::Phone);
     // An incident's status replaces Step, the speed and the clock.
     let status =
@@ -31,8 +35,10 @@ pub(crate) fn playback(ctx: &Context, view: &PageView, kind: LayoutKind) -> Elem
         |name, icon, intent, about| Control::icon_only(name, icon, Look::Quiet).button(&intent, about);
     let restart = if view.timeline.counts_steps {
         "Start over"
-    } else {
+    } else if view.metrics.changes.has_own {
         "Restart with the same jobs, without your changes"
+    } else {
+        "Restart"
     };
     let step = || button("Step", Icon::Step, STEP, "Step to the next event").repeats();
     let clock = (!view.is_plain_embed())

@@ -37,6 +37,8 @@ pub struct ActionBarView {
     pub cluster: String,
     /// Whether the run's trace has recorded waits, so that the replay check is offered.
     pub can_check: bool,
+    /// Whether an embed has played to the end that its author chose.
+    pub offers_replay: bool,
 }
 
 impl ActionBarView {
@@ -46,6 +48,7 @@ impl ActionBarView {
         let mut view = ActionBarView {
             pace,
             can_check: false,
+            offers_replay: false,
             clock: String::new(),
             day: None,
             slowdown: None,

@@ -1,7 +1,7 @@
 //! Charts of metrics over time, with markers for actions and their effects.
 
 use switchyard_actions::baseline::{BaselineView, Point};
-use switchyard_actions::events::{axis_mark, sentence};
+use switchyard_actions::events::{axis_mark, axis_words};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted, counted_are, grouped, percent, span, unit};
 use switchyard_drawing::{Area, Axis, Color, Dash, Line, LineChart, steps};
@@ -267,7 +267,7 @@ impl ChartsView {
             &|point| point.pending.into(),
         );
         let wait = chart(
-            ("Total wait since your change", "Do jobs wait longer?"),
+            ("Total wait since the change", "Do jobs wait longer?"),
             "Time spent pending since the two runs diverged, summed over all jobs.",
             Some(true),
             " h",
@@ -312,7 +312,7 @@ pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
     events
         .filter_map(|record| {
             let mark = axis_mark(world, &record.event)?;
-            Some(TimeMark { hours: hours(record.at), mark, words: sentence(world, &record.event) })
+            Some(TimeMark { hours: hours(record.at), mark, words: axis_words(world, &record.event) })
         })
         .collect()
 }

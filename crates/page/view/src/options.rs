@@ -6,7 +6,7 @@ use switchyard_controls::intent::LaneOf;
 use switchyard_controls::location::Display;
 use switchyard_controls::page_command::ViewCommand;
 
-use crate::embed::Controls;
+use crate::embed::{Controls, HiddenActions};
 use crate::jobs::Search;
 use crate::queue_table::Sort;
 
@@ -14,6 +14,7 @@ use crate::queue_table::Sort;
 pub struct ViewOptions {
     /// How much of the page is shown around the scene.
     pub controls: Controls,
+    pub hidden_actions: HiddenActions,
     pub hides_captions: bool,
     /// Which events are shown.
     pub filter: EventFilter,

@@ -5,7 +5,7 @@ use switchyard_actions::words::{counted, grouped, span, unit};
 use switchyard_controls::intent::Intent;
 use switchyard_engine::metric::live;
 use switchyard_model::SimTime;
-use switchyard_sim::{ResourceTime, Scenario, World};
+use switchyard_sim::{Intervention, ResourceTime, World};
 
 use crate::captions::{Caption, Offer, Topic, hours_unit};
 use crate::inference::served;
@@ -33,8 +33,8 @@ pub struct RunSummary {
 }
 
 impl RunSummary {
-    /// Returns `None` until all jobs have ended.
-    pub fn of(world: &World, scenario: &Scenario) -> Option<Self> {
+    /// Returns `None` until all jobs have ended. The `prepared` actions aren't the visitor's.
+    pub fn of(world: &World, prepared: &[Intervention]) -> Option<Self> {
         let (jobs, ended) = (world.jobs().len() as u64, u64::from(world.counts().finished));
         // Check the job count too, because an unanswered order keeps `is_done` false.
         if jobs == 0 || ((ended < jobs || world.services().is_some()) && !world.is_done()) {
@@ -52,7 +52,7 @@ impl RunSummary {
             utilisation: format!("{:.1}%", 100.0 * share_of_capacity(world, world.ledger().allocated())),
             end,
             unit: unit(world.fleet()),
-            interventions: interventions(world, scenario, end),
+            interventions: interventions(world, prepared, end),
             next: [
                 (
                     match backfill {
@@ -139,13 +139,12 @@ fn last_end(world: &World) -> SimTime {
 }
 
 /// Describes the run's actions, except those after the last job, which didn't affect the result.
-fn interventions(world: &World, scenario: &Scenario, end: SimTime) -> String {
+fn interventions(world: &World, prepared: &[Intervention], end: SimTime) -> String {
     let end = world.jobs().last().map_or(end, |job| job.spec.submit.max(end));
     let all: Vec<_> = world.interventions().iter().filter(|done| done.at <= end).collect();
     let shown = all.iter().take(INTERVENTIONS_SHOWN);
-    let mut sentences: Vec<_> = shown
-        .map(|done| attributed(world, &scenario.interventions, done.at.as_secs_f64(), &done.command))
-        .collect();
+    let mut sentences: Vec<_> =
+        shown.map(|done| attributed(world, prepared, done.at.as_secs_f64(), &done.command)).collect();
     if all.len() > INTERVENTIONS_SHOWN {
         sentences.push(format!(
             "The timeline shows {}.",
@@ -159,7 +158,7 @@ fn interventions(world: &World, scenario: &Scenario, end: SimTime) -> String {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use switchyard_actions::testing::{job, pass, world};
-    use switchyard_sim::{Command, Environment};
+    use switchyard_sim::{Command, Environment, Scenario};
 
     use super::*;
 
@@ -167,9 +166,9 @@ mod tests {
     fn two_jobs_in_turn() {
         // On two nodes: one node from 100 s to 300 s, both until 500 s. That is 600 of 800 node-seconds.
         let mut world = world(2, vec![job(1, "a", 100, 200, 1), job(2, "a", 200, 200, 2)], 490);
-        assert_eq!(RunSummary::of(&world, &switchyard_actions::testing::scenario()), None);
+        assert_eq!(RunSummary::of(&world, &[]), None);
         pass(&mut world, 1_000);
-        let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
+        let summary = RunSummary::of(&world, &[]).unwrap();
         insta::assert_snapshot!(summary.headline, @"The run finished: 2 jobs in 8 min 20 s.");
         assert_eq!((&*summary.mean_wait, &*summary.utilisation), ("50 s", "75.0%"));
         assert_eq!(summary.interventions, "");
@@ -177,10 +176,7 @@ mod tests {
             [Intent::RunAgain { seed: 3, backfill: false }, Intent::RunAgain { seed: 4, backfill: true }];
         assert_eq!(summary.next.map(|(_, intent)| intent), next);
         world.apply(Command::SetBackfill(false)).unwrap();
-        assert_eq!(
-            RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().interventions,
-            ""
-        );
+        assert_eq!(RunSummary::of(&world, &[]).unwrap().interventions, "");
     }
 
     #[test]
@@ -194,7 +190,7 @@ mod tests {
             (world(1, vec![], 0).fleet().clone(), vec![job(1, "a", 10, 9, 1), job(2, "a", 40, 10, 2)]);
         let mut world = World::new(&Scenario { environment, ..Scenario::yard(1) }, fleet, jobs).unwrap();
         pass(&mut world, 10);
-        let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
+        let summary = RunSummary::of(&world, &[]).unwrap();
         insta::assert_snapshot!(summary.headline, @"The run finished: 1 job in 10 s.");
         assert!(summary.caveats.starts_with("1 job can never start; the Jobs tab explains why."));
         assert_eq!(summary.utilisation, "90.0%");
@@ -205,7 +201,7 @@ mod tests {
         let mut world = world(1, vec![job(1, "a", 10, 10, 1), job(2, "a", 40, 10, 1)], 30);
         world.apply(Command::MakeStorageReadOnly).unwrap();
         pass(&mut world, 60);
-        let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
+        let summary = RunSummary::of(&world, &[]).unwrap();
         assert_eq!(summary.headline, "The run finished: 1 job in 20 s.");
         assert!(summary.caveats.starts_with("1 more job was rejected."));
         insta::assert_snapshot!(summary.interventions, @"You made the controller's state directory read-only.");

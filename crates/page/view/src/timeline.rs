@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use switchyard_actions::events::{axis_mark, sentence};
+use switchyard_actions::events::{axis_mark, axis_words};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::{clock, day, span};
@@ -184,7 +184,7 @@ fn marks(
 ) -> Vec<TimelineMark> {
     let happened = world.landmarks().iter().filter_map(|record| {
         let mark = axis_mark(world, &record.event)?;
-        Some((record.at, mark, sentence(world, &record.event)))
+        Some((record.at, mark, axis_words(world, &record.event)))
     });
     let broke = world.violations().iter();
     let broke = broke.map(|broke| (broke.at, Mark::Broken, format!("{}.", broke.invariant.violation())));

@@ -213,7 +213,7 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         [Command::SetReclaim(false)] => ["without reclaim", "with reclaim"].map(str::to_owned),
         [Command::SetQueues(_)] => ["with the new queues", "with the old queues"].map(str::to_owned),
         [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
-        [Command::SetScript(_)] => ["with your new script", "with the old scheduler"].map(str::to_owned),
+        [Command::SetScript(_)] => ["with the new script", "with the old scheduler"].map(str::to_owned),
         [Command::CrashReplica(id)] => power(format!("replica {}", id.letter()), ["down", "up"]),
         [Command::RestartReplica(id)] => {
             power(format!("replica {}", id.letter()), ["restarted", "still down"])
@@ -229,7 +229,7 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         }
         [Command::Order(Order::Cancel(_))] => with("the cancellation"),
         [Command::Order(Order::Drain(id))] => power(node_name(fleet, *id), ["drained", "in service"]),
-        [Command::Submit { .. } | Command::SubmitJob(_)] => with("your job"),
+        [Command::Submit { .. } | Command::SubmitJob(_)] => with("the new job"),
         _ if all(Mark::Cut) => with("the partition"),
         _ if all(Mark::Cross) => with("the fault"),
         _ if all(Mark::Mended) => with("the repair"),

@@ -77,7 +77,7 @@ impl Field {
         let pending = job.pending.as_ref();
         match self {
             Field::Job => job.name.clone(),
-            Field::Team if job.color == ADDED => "Your job".to_owned(),
+            Field::Team if job.color == ADDED => "Added job".to_owned(),
             Field::Team if job.spec.account.is_empty() => job.spec.user.to_string(),
             Field::Team => job.spec.account.to_string(),
             Field::Size => grouped(job.units.into()),

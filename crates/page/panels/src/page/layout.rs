@@ -21,8 +21,8 @@ pub(crate) const ONE_ROW: f32 = 600.0;
 const LOW: f32 = 560.0;
 /// From this height on, a wide page lists Your changes beside the scene.
 const LARGE_COLUMN: f32 = 628.0;
-/// From this height on, a minimal embed has its metrics below the scene.
-const ROW_IN_EMBED: f32 = 400.0;
+/// A phone has room for this many actions beside the playback.
+pub(crate) const FEW_ACTIONS: usize = 2;
 /// From this width on, cards fit between the scene and a worksheet, or Details.
 const CARDS_BESIDE: [f32; 2] = [1_140.0, 1_400.0];
 
@@ -101,6 +101,8 @@ pub(crate) struct Layout {
     /// Whether those cards have taken the usual place of the metrics.
     pub cards_come_first: bool,
     pub has_changes_in_bar: bool,
+    /// Whether the bar has room for the latest change, which otherwise follows the metrics.
+    pub has_latest_in_bar: bool,
 }
 
 impl Layout {
@@ -137,6 +139,8 @@ impl Layout {
             cards: None,
             cards_come_first: false,
             has_changes_in_bar: kind == LayoutKind::Phone || view.is_plain_embed(),
+            has_latest_in_bar: view.is_plain_embed()
+                && view.scene.controls.len() + usize::from(page.x < ONE_ROW) <= FEW_ACTIONS,
         };
         let has_scene_panel = view.scene.panel.is_some() && !view.docks_editor();
         let has_quiz = lab.is_some_and(|lab| lab.quiz.is_some());
@@ -177,7 +181,9 @@ impl Layout {
             {
                 ActionsPlace::TwoRowsAbove
             }
-            LayoutKind::Compact if is_narrow => ActionsPlace::RowAbove,
+            LayoutKind::Compact if is_narrow && view.scene.controls.len() > FEW_ACTIONS => {
+                ActionsPlace::RowAbove
+            }
             _ => ActionsPlace::BesidePlayback,
         }
     }
@@ -211,8 +217,7 @@ impl Layout {
             Some(MetricsPlace::Column { is_large: self.diagram != Some(DiagramPlace::WithThumbnail) })
         } else if self.controls == Controls::None || is_covered {
             None
-        } else if self.is_beside && !(view.is_plain_embed() && !self.has_lead && self.page.y >= ROW_IN_EMBED)
-        {
+        } else if self.is_beside && (self.has_lead || !view.is_plain_embed()) {
             Some(MetricsPlace::Column { is_large: self.page.x >= WIDE && self.page.y >= LARGE_COLUMN })
         } else {
             (!self.has_lead).then_some(below)

@@ -109,7 +109,7 @@ impl Parts<'_> {
                 None => {
                     let has_changes =
                         layout.is_interactive() && !layout.has_changes_in_bar && layout.lists_changes();
-                    metrics(ui, view, place, has_changes)
+                    metrics(ui, view, &layout, place, has_changes)
                 }
             };
             html::show(ui, "metrics", content);

@@ -14,7 +14,7 @@ use crate::control::{Control, Look};
 use crate::html::{self, Element, Menu, MenuId, Region, Slot, group, menu_item, text};
 use crate::icons::Icon;
 use crate::outbox::Outbox;
-use crate::page::ActionsPlace;
+use crate::page::{ActionsPlace, FEW_ACTIONS, ONE_ROW};
 
 /// A single row on a narrower page has short labels, and leaves the [`menu_sliders`] to the cluster's settings.
 const ROOMY: f32 = 800.0;
@@ -37,15 +37,29 @@ const fn minor_slider(control: &SceneControl) -> Option<&Choice> {
     }
 }
 
+/// The number of the ordinary cluster's controls.
+const CLUSTER_ACTIONS: usize = 5;
+
 /// In two rows, a main control that comes first has a row to itself.
 pub(crate) fn controls(ctx: &Context, scene: &SceneView, place: ActionsPlace, out: &mut Outbox) -> Element {
     let has_two_rows = place == ActionsPlace::TwoRowsAbove;
     let is_cluster = scene.name.is_none();
-    let is_tight =
-        !has_two_rows && ctx.content_rect().width() < if is_cluster { ROOMY_FOR_CLUSTER } else { ROOMY };
-    let all = scene.controls.iter().enumerate();
-    let shown = all
-        .filter(|(_, control)| !(is_tight || is_cluster && has_two_rows) || minor_slider(control).is_none());
+    let (width, count) = (ctx.content_rect().width(), scene.controls.len());
+    let is_tight = !has_two_rows
+        && width
+            < match (is_cluster, count) {
+                (true, ..=FEW_ACTIONS) => ONE_ROW,
+                (true, _) => ROOMY_FOR_CLUSTER,
+                (false, _) => ROOMY,
+            };
+    let has_room = !(is_tight || is_cluster && has_two_rows);
+    // An embed's author may have left out another action to make room for the slider.
+    let has_sliders = has_room || is_cluster && count < CLUSTER_ACTIONS;
+    let shown = scene
+        .controls
+        .iter()
+        .enumerate()
+        .filter(|(_, control)| has_sliders || minor_slider(control).is_none());
     let mut elements = Vec::from_iter(shown.map(|(index, control)| match control {
         SceneControl::Button(view) if view.icon == ButtonIcon::Partition && scene.cover.is_none() => {
             partition(ctx, view, is_tight || has_two_rows)

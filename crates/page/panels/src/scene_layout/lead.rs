@@ -148,7 +148,8 @@ fn scene_key(colors: &UiColors, legend: &LegendView, has_your_job: bool) -> Elem
         let color = colors.job(legend.by.palette(), *color);
         swatch(color, color).set("title", name)
     });
-    let marks = [("Your job", Color32::WHITE, colors.text), ("Reserved", Color32::TRANSPARENT, colors.muted)];
+    let marks =
+        [("Added job", Color32::WHITE, colors.text), ("Reserved", Color32::TRANSPARENT, colors.muted)];
     let idle = [("Idle", Color32::TRANSPARENT, colors.faint)];
     let marks = if has_your_job { &marks[..] } else { &idle };
     group(

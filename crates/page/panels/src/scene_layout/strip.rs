@@ -103,7 +103,7 @@ fn add_buttons(painting: &mut Painting<'_>, buttons: &[StripButton], is_narrow: 
 
 fn your_job(steppers: &[Choice]) -> Element {
     let steppers = steppers.iter().map(|choice| stepper(choice, true));
-    group("div.steppers", [text("h2", "Your job")]).with(steppers).set("data-key", "steppers")
+    group("div.steppers", [text("h2", "Added job")]).with(steppers).set("data-key", "steppers")
 }
 
 /// The handle snaps to `stops`. It takes no focus, because its stepper does the same.

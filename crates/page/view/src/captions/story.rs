@@ -62,10 +62,15 @@ pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<
         caption.offers.truncate(1);
         caption.offers.push(Offer::new("Repair all", Intent::RepairAll));
     }
-    if now.is_visitors {
+    if is_own(now, context) {
         caption.offers.push(Offer::new("Undo", Intent::Undo));
     }
     Some(caption)
+}
+
+/// Whether the visitor took the last action.
+fn is_own(now: &Situation, context: Context<'_>) -> bool {
+    now.action.last().is_some_and(|last| now.is_visitors && !context.prepared.contains(last))
 }
 
 fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Option<Caption> {
@@ -75,23 +80,26 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
             describe_command(world.fleet(), world.names(), &one.command).mark == Mark::Mended
         };
         let done = match now.action.iter().rev().take_while(is_repair).count() {
-            2.. if now.is_visitors && !now.changes.can_repair => "You repaired everything.".to_owned(),
-            repairs @ 2.. if now.is_visitors => format!("You repaired {repairs} faults."),
-            _ if now.is_visitors
+            2.. if is_own(now, context) && !now.changes.can_repair => "You repaired everything.".to_owned(),
+            repairs @ 2.. if is_own(now, context) => format!("You repaired {repairs} faults."),
+            _ if is_own(now, context)
                 && let Command::SetArrivalRate(rate) = last.command =>
             {
                 format!("You set the load to {}%.", context.load.at(rate))
             }
-            _ => attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command),
+            _ => attributed(world, context.prepared, last.at.as_secs_f64(), &last.command),
         };
         let down = nodes::Subject::of(world, now, Trouble::Down).map(|nodes| format!(" {}.", nodes.state()));
         Some(Caption::of_parts(Topic::Done, &done, &(body + &down.unwrap_or_default())))
     };
     Some(match fact {
         Fact::ShowsBaseline => {
-            let title = "This is the run without your last change.";
-            let offers = vec![Offer::main("Back to your run", Intent::SwapBaseline)];
-            Caption { offers, ..Caption::new(Topic::Baseline, title, "The charts compare it with your run.") }
+            let title = "This is the run without the last change.";
+            let offers = vec![Offer::main("Back to the changed run", Intent::SwapBaseline)];
+            Caption {
+                offers,
+                ..Caption::new(Topic::Baseline, title, "The charts compare it with the changed run.")
+            }
         }
         Fact::Finished(summary) => summary.caption(context.previous),
         Fact::RunsTwice { job, old, new } => nodes::runs_twice(world, *job, *old, *new),

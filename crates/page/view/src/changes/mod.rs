@@ -32,6 +32,8 @@ pub struct Changes {
     pub rows: Vec<Change>,
     /// Offered once a change has silenced a node, even if that is over and has cost nothing.
     pub node_timeout: Option<Choice>,
+    /// Whether the visitor made any of them. In an embed, they may all be the author's.
+    pub has_own: bool,
     pub can_undo: bool,
     pub can_repair: bool,
     /// Whether Repair all, or the menu that holds it, is the page's gold control.
@@ -132,10 +134,17 @@ impl Changes {
             });
         }
         rows.shared_sort_by_key(|row| row.is_repaired);
-        let silences_nodes =
-            |action: &Intervention| action.command.silenced(world).iter().any(|host| host.node().is_some());
-        let node_timeout = actions.iter().any(silences_nodes).then(|| node_timeout::choice(world)).flatten();
-        Changes { rows, node_timeout, can_undo: true, can_repair: !repairs(world).is_empty(), is_main: false }
+        let silences_nodes = actions.iter().any(|action| node_timeout::applies_to(world, action));
+        let node_timeout = silences_nodes.then(|| node_timeout::choice(world)).flatten();
+        let has_own = actions.iter().any(|action| !context.prepared.contains(action));
+        Changes {
+            rows,
+            node_timeout,
+            has_own,
+            can_undo: true,
+            can_repair: !repairs(world).is_empty(),
+            is_main: false,
+        }
     }
 
     pub fn lists_damage(&self) -> bool {
@@ -232,7 +241,11 @@ fn request(world: &World, command: &Command) -> Option<Labeled> {
         Command::SubmitJob(job)
             if job.yours && !matches!(your_job::record(world)?.state, JobState::Finished(_)) =>
         {
-            ("Your job added".to_owned(), "Cancel", Intent::YourJob(JobIntent::Cancel))
+            (
+                format!("{} added", world.names().job_title(world.your_job()?)),
+                "Cancel",
+                Intent::YourJob(JobIntent::Cancel),
+            )
         }
         Command::CreateReservation(new)
             if world

@@ -1,6 +1,6 @@
 //! Faults, repairs and reservations, on the rows of the nodes that they affect.
 
-use switchyard_actions::events::{about, mark, sentence};
+use switchyard_actions::events::{about, axis_words, mark};
 use switchyard_actions::fault_display;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
@@ -37,7 +37,7 @@ pub(super) fn marks(world: &World, begin: SimTime) -> Vec<(NodeId, TimeMark)> {
         let node = about(world, event)?.node()?;
         Some((
             node,
-            TimeMark { hours: hours(record.at), mark: mark(world, event), words: sentence(world, event) },
+            TimeMark { hours: hours(record.at), mark: mark(world, event), words: axis_words(world, event) },
         ))
     });
     marks.take(MARKS).collect()

@@ -172,7 +172,7 @@ fn a_model_replica_that_is_cut_off_is_said_to_keep_serving() {
 
 #[test]
 fn scaling_down_is_not_a_cancellation_or_the_end_of_the_run() {
-    let (scenario, mut world) = shared("kai", CHAT, 2_390);
+    let (_, mut world) = shared("kai", CHAT, 2_390);
     let builder = SceneBuilder::for_world(&world);
     let inspect = |world: &World, job| InspectorView::of(world, builder.accounts(), Thing::Job(job)).unwrap();
     let serving = inspect(&world, FIRST_REPLICA);
@@ -187,7 +187,7 @@ fn scaling_down_is_not_a_cancellation_or_the_end_of_the_run() {
         lines.iter().all(|line| !line.words.contains("ancel") && !line.words.contains("ob chat")),
         "{lines:?}"
     );
-    assert_eq!(RunSummary::of(&world, &scenario), None);
+    assert_eq!(RunSummary::of(&world, &[]), None);
     let ledger = LedgerView::of(&world).parts;
     assert!(
         ledger.iter().any(|part| part.name == "Model replicas")

@@ -9,6 +9,7 @@ use switchyard_sim::{Command, World};
 
 use super::{Button, Choice, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;
+use crate::embed::{Action, HiddenActions};
 use crate::situation::Situation;
 
 #[derive(Debug)]
@@ -32,6 +33,23 @@ impl SceneModel for Cluster {
             controls.push(SceneControl::Slider(load(run)));
         }
         SceneView { controls, about: about(world), ..SceneView::default() }
+    }
+}
+
+impl SceneView {
+    /// Removes the ordinary cluster's controls that an embed's author has left out.
+    pub fn hide_actions(&mut self, hidden: HiddenActions) {
+        let action = |control: &SceneControl| match control {
+            SceneControl::Button(Button { intent: Intent::KillNode, .. }) => Some(Action::KillNode),
+            SceneControl::Button(Button { intent: Intent::KillLeader, .. }) => Some(Action::KillLeader),
+            SceneControl::Button(Button { intent: Intent::CutOff(_), .. }) => Some(Action::Partition),
+            SceneControl::Switch { .. } => Some(Action::Backfill),
+            SceneControl::Slider(_) => Some(Action::Load),
+            _ => None,
+        };
+        if self.name.is_none() {
+            self.controls.retain(|control| action(control).is_none_or(|action| !hidden.contains(action)));
+        }
     }
 }
 

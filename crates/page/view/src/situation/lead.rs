@@ -32,7 +32,7 @@ pub(super) fn choose(world: &World, now: &Situation, context: Context<'_>) -> Op
     let action = now.action.last();
     let is_latest =
         |summary: &RunSummary| !now.is_visitors || action.is_none_or(|last| last.at <= summary.end);
-    if let Some(summary) = RunSummary::of(world, context.scenario).filter(is_latest) {
+    if let Some(summary) = RunSummary::of(world, context.prepared).filter(is_latest) {
         return Some(Fact::Finished(summary.into()));
     }
     let leader = match now.control.quorum {

@@ -43,6 +43,8 @@ const ABORT_REPORTED: SimDuration = SimDuration::from_secs(60);
 pub struct Context<'a> {
     /// The run's scenario, used to tell the visitor's actions from those that the run had planned.
     pub scenario: &'a Scenario,
+    /// The actions that the visitor didn't take: the scenario's, and those of an embed's author.
+    pub prepared: &'a [Intervention],
     pub baseline: Option<&'a BaselineView>,
     pub effects: &'a [Effect],
     /// The result of the run that this one repeats.
@@ -60,6 +62,7 @@ impl<'a> Context<'a> {
     pub const fn of(scenario: &'a Scenario, baseline: Option<&'a BaselineView>) -> Self {
         Context {
             scenario,
+            prepared: scenario.interventions.as_slice(),
             baseline,
             effects: &[],
             previous: None,

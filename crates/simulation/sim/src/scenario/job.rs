@@ -134,7 +134,7 @@ pub struct ListedJob {
     pub checkpoint: Option<SimDuration>,
     /// Its name on the page, up to 40 characters. Default: "Job 3".
     ///
-    /// It is only for a workload's jobs, and doesn't affect the run.
+    /// It doesn't affect the run.
     #[serde(default, skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "schemars", schemars(length(min = 1, max = 40)))]
     pub label: Option<Arc<str>>,

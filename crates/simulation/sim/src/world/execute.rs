@@ -149,9 +149,7 @@ impl World {
                 if let Some(interval) = request.checkpoint {
                     self.context.progress.set_interval(job.spec.id, interval);
                 }
-                if request.yours {
-                    self.set_your_job(job.spec.id);
-                }
+                self.name_added_job(job.spec.id, request);
                 self.add_job(job);
             }
             Command::CreateReservation(reservation) => {

@@ -101,10 +101,14 @@ impl World {
         self.your_job
     }
 
-    pub(super) fn set_your_job(&mut self, job: JobId) {
-        self.your_job = Some(job);
-        self.context.services.as_mut().map_or(&mut self.labels, |services| &mut services.names).yours =
-            Some(job);
+    pub(super) fn name_added_job(&mut self, job: JobId, request: &ListedJob) {
+        let names = self.context.services.as_mut().map_or(&mut self.labels, |services| &mut services.names);
+        if let Some(label) = &request.label {
+            names.set_label(job, Arc::clone(label));
+        }
+        if request.yours {
+            (self.your_job, names.yours) = (Some(job), Some(job));
+        }
     }
 
     pub(super) fn add_job(&mut self, job: Job) {

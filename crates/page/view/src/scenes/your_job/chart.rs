@@ -117,7 +117,8 @@ impl JobChart {
     }
 
     fn add_job(&mut self, status: &Status<'_>, Range { start, end }: Range<SimTime>) {
-        let now = self.now;
+        let (now, name) = (self.now, &*status.title());
+        let if_started = &*format!("{name}, if it started now");
         let mut add =
             |during, color, style, labels: &[&str]| self.add(Lane::Yours, during, color, style, labels);
         match (&status.stage, status.gap) {
@@ -127,15 +128,10 @@ impl JobChart {
                         at..at + status.job.spec.limit,
                         Color::Muted,
                         BarStyle::Planned,
-                        &["Your expected start", "Expected"],
+                        &["Expected start", "Expected"],
                     );
                 }
-                add(
-                    now..gap.at,
-                    Color::Ink,
-                    BarStyle::Outlined,
-                    &["Your job, if it started now", "Your job"],
-                );
+                add(now..gap.at, Color::Ink, BarStyle::Outlined, &[if_started, name]);
                 let excess = u64::from(status.limit_minutes()).saturating_sub(gap_minutes(gap.at.since(now)));
                 add(
                     gap.at..end,
@@ -145,7 +141,7 @@ impl JobChart {
                 );
             }
             (Stage::Pending { expected_start: None, .. }, None) => {
-                add(start..end, Color::Ink, BarStyle::Outlined, &["Your job, if it started now", "Your job"]);
+                add(start..end, Color::Ink, BarStyle::Outlined, &[if_started, name]);
             }
             (Stage::Pending { .. }, None) => {
                 add(
@@ -158,12 +154,12 @@ impl JobChart {
                     start..end,
                     Color::Ink,
                     BarStyle::Outlined,
-                    &["Your job, up to its time limit", "Your job"],
+                    &[&format!("{name}, up to its time limit"), name],
                 );
             }
             (Stage::Running, _) => {
-                add(now..end, Color::Ink, BarStyle::Outlined, &["The rest of your time limit", "Time left"]);
-                add(start..now, Color::Ink, BarStyle::Solid, &["Your job"]);
+                add(now..end, Color::Ink, BarStyle::Outlined, &["The rest of its time limit", "Time left"]);
+                add(start..now, Color::Ink, BarStyle::Solid, &[name]);
                 add(
                     end..start + status.runtime,
                     Color::Failed,
@@ -173,7 +169,7 @@ impl JobChart {
             }
             (Stage::Ended(outcome), _) => {
                 let ended = status.job.ended_at;
-                add(start..ended, Color::Ink, BarStyle::Solid, &["Your job"]);
+                add(start..ended, Color::Ink, BarStyle::Solid, &[name]);
                 match outcome {
                     Outcome::TimeLimit => {
                         add(ended..start + status.runtime, Color::Failed, BarStyle::Hatched, &["Unfinished"]);

@@ -100,12 +100,21 @@ pub(super) fn offer_to_follow(view: &mut SceneView, world: &World, story: Option
         && let Some(mut caption) =
             view.caption.as_ref().or(story).filter(|caption| caption.offers.len() < 3).cloned()
     {
-        caption.offers.insert(0, Offer::new("Follow your job", Intent::YourJob(JobIntent::Follow)));
+        caption.offers.insert(0, Offer::new("Follow the job", Intent::YourJob(JobIntent::Follow)));
         view.caption = Some(caption);
     }
 }
 
 impl<'a> Status<'a> {
+    /// `Your job`, unless an embed's author added it.
+    fn title(&self) -> String {
+        self.world.names().job_title(self.job.spec.id)
+    }
+
+    fn phrase(&self) -> String {
+        self.world.names().job_phrase(self.job.spec.id)
+    }
+
     /// `None` if the job never ran, or is stuck, which the usual caption explains.
     fn of(world: &'a World) -> Option<Self> {
         let job =

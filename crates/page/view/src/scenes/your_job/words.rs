@@ -31,7 +31,7 @@ pub(super) fn gap_minutes(gap: SimDuration) -> u64 {
 pub(super) fn without_leader(world: &World, story: &Caption) -> Caption {
     let mut caption = story.clone();
     if your_job::record(world).is_none() {
-        "Your job can't be accepted until a leader is elected.".clone_into(&mut caption.body);
+        "The new job can't be accepted until a leader is elected.".clone_into(&mut caption.body);
     }
     caption
 }
@@ -89,7 +89,7 @@ fn pending(status: &Status<'_>, why: &Why, advice: Option<&Advice>) -> (String, 
     {
         let first = world.names().job_phrase(gap.reserved_for);
         return (
-            "With a shorter time limit, your job could skip ahead.".to_owned(),
+            format!("With a shorter time limit, {} could skip ahead.", status.phrase()),
             format!("Some {unit}s are idle, but only until {first} needs them."),
         );
     }
@@ -103,7 +103,7 @@ fn pending(status: &Status<'_>, why: &Why, advice: Option<&Advice>) -> (String, 
     };
     let size = JobSize::of(world, &status.job.spec).words();
     (
-        format!("Your job is {state}."),
+        format!("{} is {state}.", status.title()),
         format!("It asked for {size} for up to {} min.", status.limit_minutes()),
     )
 }
@@ -111,8 +111,10 @@ fn pending(status: &Status<'_>, why: &Why, advice: Option<&Advice>) -> (String, 
 fn running(status: &Status<'_>) -> (String, String) {
     let Status { world, job, runtime, .. } = *status;
     let title = match world.passed(job.spec.id, job.attempt) {
-        Some(passed) => format!("Your job started ahead of {}.", world.names().job_phrase(passed.job)),
-        None => "Your job is running.".to_owned(),
+        Some(passed) => {
+            format!("{} started ahead of {}.", status.title(), world.names().job_phrase(passed.job))
+        }
+        None => format!("{} is running.", status.title()),
     };
     let (needs, end) = (whole_minutes(runtime), minute(job.started_at + job.spec.limit, world.now()));
     let body = match job.spec.limit < runtime && job.attempt == 1 {
@@ -125,17 +127,17 @@ fn running(status: &Status<'_>) -> (String, String) {
 fn ended(status: &Status<'_>, outcome: Outcome) -> (String, String) {
     let (ran, limit) =
         (whole_minutes(status.job.ended_at.since(status.job.started_at)), status.limit_minutes());
-    let (title, body) = match outcome {
-        Outcome::Completed => ("Your job completed.", format!("It used {ran} of its {limit} min limit.")),
+    let (what, body) = match outcome {
+        Outcome::Completed => ("completed.", format!("It used {ran} of its {limit} min limit.")),
         Outcome::TimeLimit => (
-            "Your job timed out before it could finish.",
-            format!("It had {} of work, but your limit was {limit} min.", whole_minutes(status.runtime)),
+            "timed out before it could finish.",
+            format!("It had {} of work, but its limit was {limit} min.", whole_minutes(status.runtime)),
         ),
-        Outcome::Preempted => ("Your job was preempted.", String::new()),
-        Outcome::Cancelled => ("Your job was canceled.", String::new()),
-        Outcome::Failed | Outcome::NodeFail => ("Your job failed.", String::new()),
+        Outcome::Preempted => ("was preempted.", String::new()),
+        Outcome::Cancelled => ("was canceled.", String::new()),
+        Outcome::Failed | Outcome::NodeFail => ("failed.", String::new()),
     };
-    (title.to_owned(), body)
+    (format!("{} {what}", status.title()), body)
 }
 
 fn focus(status: &Status<'_>, advice: Option<&Advice>) -> Focus {
@@ -143,7 +145,7 @@ fn focus(status: &Status<'_>, advice: Option<&Advice>) -> Focus {
     if matches!(status.stage, Stage::Ended(_)) {
         return Focus::default();
     }
-    let mut notes = vec![Note::at(Thing::Job(job), Tone::Plain, "Your job")];
+    let mut notes = vec![Note::at(Thing::Job(job), Tone::Plain, status.title())];
     let room = advice.map_or(&[][..], |advice| &advice.nodes);
     notes.extend(status.gap.map(|gap| {
         Note::at(Thing::Job(gap.reserved_for), Tone::Plain, world.names().job_title(gap.reserved_for))
@@ -164,12 +166,11 @@ pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
     let pending = stretches.iter().filter(|stretch| stretch.kind == StretchKind::Pending);
     let waited = pending.fold(SimDuration::ZERO, |sum, stretch| sum + stretch.until.since(stretch.from));
     let (label, detail) = match status.stage {
-        Stage::Pending { expected_start: Some(start), .. } => (
-            "Your wait so far",
-            format!("{} more if jobs use their full limits", whole_minutes(start.since(now))),
-        ),
-        Stage::Pending { .. } => ("Your wait so far", "No estimated start time".to_owned()),
-        _ => ("Your job waited", String::new()),
+        Stage::Pending { expected_start: Some(start), .. } => {
+            ("Wait so far", format!("{} more if jobs use their full limits", whole_minutes(start.since(now))))
+        }
+        Stage::Pending { .. } => ("Wait so far", "No estimated start time".to_owned()),
+        _ => ("The job waited", String::new()),
     };
     let (value, unit) = match waited.as_secs_f64() {
         secs @ ..59.5 => (secs, "s"),
@@ -199,7 +200,8 @@ fn prediction(status: &Status<'_>, advice: &Advice) -> Prediction {
     };
     Prediction {
         text: format!(
-            "With {change}, your job would start {}.",
+            "With {change}, {} would start {}.",
+            status.phrase(),
             if advice.is_delayed { "within a minute" } else { "now" }
         ),
         drawback: if limit < status.runtime { "But it would time out.".to_owned() } else { String::new() },
