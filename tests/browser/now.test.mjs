@@ -82,7 +82,7 @@ test('a dropped Kueue dump says why a job is pending, and what reclaim would cos
   await visited.untilText(/the queues right after your changes/);
 
   await visited.key('Escape');
-  await visited.key('3');
+  await visited.key('1');
   await visited.press('Job climate/ocean');
   await visited.untilText(/Job climate\/ocean is waiting for quota/);
   assertNoErrors(visited);

@@ -14,7 +14,7 @@ test('a scenario plays to its end, tells its story, and starts again', async (t)
   await visited.act({ set_speed: 60 });
   const { digest } = await visited.until('its end', (state) => !state.playing);
   await visited.untilText(/All expectations were met/);
-  await visited.untilText(/term \d/, 'Events panel');
+  await visited.untilText(/term \d/, 'Events');
   await visited.act({ set_speed: 0.01 });
   await visited.press('Restart');
   await visited.until('its start', (state) => state.playing);

@@ -13,7 +13,7 @@ useBrowser();
 test('a shortcut that is pressed and released within one frame types nothing', async (t) => {
   const visited = await visitReady(t);
   const { page } = visited;
-  await visited.key('5');
+  await visited.key('6');
   await page.keyboard.type('squeue');
   await page.waitForFunction(() => document.activeElement instanceof HTMLInputElement && document.activeElement.value === 'squeue');
   // Events from one script reach the app in the same frame, as real ones do on a slow machine.
@@ -77,7 +77,7 @@ test('on a Mac, Option, dead keys and input methods type at the caret', FULL, as
   await withOption(']', 'Digit6');
   await visited.until('a higher speed', (state) => state.speed > speed);
 
-  await visited.key('5');
+  await visited.key('6');
   await keyboard.type('Jos');
   await visited.page.waitForSelector('input[data-caret="3"]', { state: 'attached' });
   await compose('´', 'é');
@@ -107,7 +107,7 @@ test('on Windows, shortcuts follow the character, and AltGr types', FULL, async 
   const { speed } = await visited.state();
   await withAltGr(']', 'Digit9');
   await visited.until('a higher speed', (state) => state.speed > speed);
-  await visited.key('5');
+  await visited.key('6');
   await visited.page.keyboard.type('squeue');
   await withAltGr('|', 'IntlBackslash');
   await untilLine(visited, 'squeue|');

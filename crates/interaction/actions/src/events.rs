@@ -8,7 +8,7 @@ mod lines;
 mod tests;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{GpuFault, JobId, Names, NodeId, ReplicaId};
+use switchyard_model::{GpuFault, JobId, Names, NodeId, Outcome, ReplicaId, SimTime};
 use switchyard_scheduler::EvictionLoop;
 use switchyard_sim::operations::Finding;
 use switchyard_sim::{
@@ -31,7 +31,9 @@ pub use self::lines::{EventLine, EventsView};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EventFilter {
+    /// Leaves out jobs that arrive, start and end, unless a fault or a preemption ended them.
     #[default]
+    Notable,
     All,
     /// Interventions and node state changes.
     Faults,
@@ -42,10 +44,11 @@ pub enum EventFilter {
 }
 
 impl EventFilter {
-    pub const ALL: [EventFilter; 4] = [Self::All, Self::Faults, Self::Raft, Self::Jobs];
+    pub const ALL: [EventFilter; 5] = [Self::Notable, Self::All, Self::Faults, Self::Raft, Self::Jobs];
 
     pub const fn name(self) -> &'static str {
         match self {
+            Self::Notable => "Notable",
             Self::All => "All",
             Self::Faults => "Faults",
             Self::Raft => "Elections",
@@ -53,8 +56,16 @@ impl EventFilter {
         }
     }
 
-    const fn shows(self, event: &Event) -> bool {
+    fn shows(self, world: &World, at: SimTime, event: &Event) -> bool {
         match self {
+            Self::Notable => match event {
+                // No node is marked down before its first lease ends, so until then the cluster is just starting.
+                Event::NodeUp(_) => at > SimTime::ZERO + world.timing().lease(),
+                Event::JobFinished { outcome, .. } => {
+                    *outcome == Outcome::NodeFail || *outcome == Outcome::Preempted
+                }
+                _ => !matches!(mark(world, event), Mark::Job | Mark::Backfilled | Mark::HalfStarted),
+            },
             Self::All => true,
             Self::Raft => matches!(
                 event,

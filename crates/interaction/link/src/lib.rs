@@ -86,6 +86,8 @@ pub struct Link {
     pub moment: Moment,
     pub speed: Option<f64>,
     pub paused: Option<bool>,
+    /// Whether an embed pauses at the moment's `end`, and offers to replay.
+    pub replay: bool,
     pub display: Display,
     pub compared: Option<Compared>,
     /// The New cluster form opens with this question.
@@ -166,12 +168,13 @@ impl Link {
         self.paused = (playing != (lab.is_none() || run.is_some())).then_some(!playing);
         // Keep a default value if the lab could override it.
         let chooses = |kind: fn(&Intent) -> bool| lab.is_some_and(|lab| lab.lab().intents().any(kind));
+        let default_events = self.display.default_events();
         let Display { selection, camera, colors, lanes, events, jobs, sort, .. } = &mut self.display;
         selection.take_if(|all| all.is_empty() && !chooses(|one| matches!(one, Intent::Select(Some(_)))));
         camera.take_if(|camera| *camera == Camera::Home && !chooses(|one| matches!(one, Intent::Show(_))));
         colors.take_if(|by| *by == Display::COLORS && !chooses(|one| matches!(one, Intent::ColourBy(_))));
         lanes.take_if(|lanes| *lanes == Display::LANES && !chooses(|one| matches!(one, Intent::GanttBy(_))));
-        events.take_if(|events| *events == Display::EVENTS);
+        events.take_if(|events| *events == default_events);
         jobs.take_if(|jobs| *jobs == QueueFilter::default());
         sort.take_if(|sort| *sort == (Column::default(), false));
         self.questions = lab.is_some();

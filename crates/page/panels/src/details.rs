@@ -8,6 +8,7 @@ use switchyard_view::embed::Controls;
 use crate::access::{Accessible, group};
 use crate::control::{Control, Look, paint_text, row_in, take_left, take_right, take_top, text_width};
 use crate::copy::{copy_ui, has_tables};
+use crate::html::{self, Element, room};
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::tab::TabView;
@@ -19,7 +20,7 @@ use crate::{events, gantt, inspector, invariants, jobs, metrics_tab, raft, termi
 
 /// Below this height, a lab's view needs the room of the tabs.
 const LOW_IN_LAB: f32 = 250.0;
-/// From this height on, the card has generous spacing, and its views state their questions.
+/// From this height on, the card has generous spacing.
 const HIGH: f32 = 400.0;
 const ICON_BUTTON: f32 = 32.0;
 
@@ -82,9 +83,8 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
     // An id for each view, or they would share one scroll position.
     let ui = &mut column_in(ui, view.tab().name(), rest.with_max_y((rest.bottom() - 6.0).max(rest.top())));
     group(ui, || format!("{} panel", view.tab().name()));
-    if let Some((question, answer)) = question(view).filter(|_| card.height() >= 300.0 && page.lab.is_none())
-    {
-        answer_ui(ui, is_high.then_some(question), answer);
+    if let Some(summary) = summary(view).filter(|_| card.height() >= 300.0 && page.lab.is_none()) {
+        summary_ui(ui, summary);
     }
     view_ui(ui, page, view, (controls, has_tabs), out);
 }
@@ -93,29 +93,26 @@ pub(crate) fn column_in(ui: &mut Ui, name: &str, rect: Rect) -> Ui {
     ui.new_child(UiBuilder::new().id_salt(name).max_rect(rect).layout(Layout::top_down(Align::Min)))
 }
 
-fn question(view: &TabView) -> Option<(&'static str, &str)> {
+/// Places HTML in a part of the card, which it scrolls within.
+pub(crate) fn scrolling_html(ui: &Ui, rect: Rect, name: &str, content: Element) -> Element {
+    let corner = rect.min - room(ui.ctx(), "details").unwrap_or(rect).min;
+    let scroller =
+        html::group("div.output-room.scroller", [content]).set("role", "group").set("aria-label", name);
+    let placed = scroller.length("--left", corner.x).length("--top", corner.y);
+    placed.length("--width", rect.width()).length("--height", rect.height())
+}
+
+fn summary(view: &TabView) -> Option<&str> {
     match view {
-        TabView::Gantt(view) => Some(("When does the first job in the queue start?", &view.answer)),
-        TabView::Events(view) => Some(("What has happened so far?", &view.summary)),
-        TabView::Terminal(view) if view.transcript.is_empty() => {
-            Some(("What would an operator see?", "Run Slurm or kubectl commands."))
-        }
+        TabView::Gantt(view) => Some(&view.answer),
+        TabView::Events(view) => Some(&view.summary),
         _ => None,
     }
 }
 
-pub(crate) fn answer_ui(ui: &mut Ui, question: Option<&str>, answer: &str) -> Response {
-    let lines = ui.scope(|ui| {
-        ui.spacing_mut().item_spacing.y = 1.0;
-        if let Some(question) = question {
-            ui.add_space(4.0);
-            ui.label(muted(ui, question)).heading();
-        }
-        let answer = ui.label(strong(answer, if ui.available_width() >= ROOMY { 17.0 } else { 15.0 }));
-        ui.add_space(3.0);
-        answer
-    });
-    lines.inner
+/// The sentence above a view.
+pub(crate) fn summary_ui(ui: &mut Ui, sentence: &str) -> Response {
+    ui.label(strong(sentence, if ui.available_width() >= ROOMY { 17.0 } else { 15.0 }))
 }
 
 fn view_ui(
@@ -142,7 +139,7 @@ fn view_ui(
             let can_restart = page.lab.is_none() && controls != Controls::None;
             crate::inference::inference_ui(ui, view.as_deref(), can_restart, page.scene.name.is_some(), out);
         }
-        TabView::Events(view) => events::events_ui(ui, view, out),
+        TabView::Events(view) => events::events_ui(ui, view),
         TabView::Terminal(view) => {
             terminal::terminal_ui(ui, view, page.lab.as_ref().map_or(&[], |lab| &lab.highlight), out);
         }

@@ -10,7 +10,7 @@ use switchyard_view::inspector::{Act, FreeBars, InspectorView, Tone};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look};
-use crate::details::answer_ui;
+use crate::details::summary_ui;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
 use crate::tooltip::HasTooltip;
@@ -23,7 +23,7 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, needs_summary: boo
         ui.spacing_mut().item_spacing.y = 10.0;
         chips_ui(ui, view);
         if needs_summary {
-            answer_ui(ui, None, &view.headline);
+            summary_ui(ui, &view.headline);
         }
         ui.label(RichText::new(&view.detail).size(15.0));
         actions_ui(ui, view, |_| true, out);

@@ -9,7 +9,7 @@ use crate::access::Accessible;
 use crate::baseline::{daemons_ui, table_ui};
 use crate::charts::chart_ui;
 use crate::control::{Control, Look, paint_note, paint_text, take_left};
-use crate::details::answer_ui;
+use crate::details::summary_ui;
 use crate::ledger::ledger_ui;
 use crate::outbox::Outbox;
 use crate::page::{PageView, scrolling};
@@ -70,7 +70,7 @@ pub(crate) fn metrics_tab_ui(
         for (index, chart) in
             view.charts.iter().enumerate().filter(|(index, _)| !has_menu || *index == chosen)
         {
-            answer_ui(ui, (height >= 260.0).then_some(chart.question), &chart.answer).explained(chart.about);
+            summary_ui(ui, &chart.answer).explained(chart.about);
             ui.push_id(index, |ui| chart_ui(ui, view, chart, (0.46 * height).clamp(130.0, 320.0), out));
         }
         rule(ui);

@@ -3,7 +3,6 @@
 
 use egui::{Context, Pos2, RawInput, Rect, Shape, Theme, Ui, UiBuilder, pos2, vec2};
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::events::{EventFilter, EventsView};
 use switchyard_actions::testing::scenario;
 use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::LaneOf;
@@ -17,7 +16,7 @@ use switchyard_view::queues::QueuesView;
 use switchyard_view::raft::LogTable;
 
 use crate::outbox::Outbox;
-use crate::{events, fonts, gantt, inference, invariants, queues, raft, style, terminal};
+use crate::{fonts, gantt, inference, invariants, queues, raft, style, terminal};
 
 fn pass(world: &mut World, secs: u64) {
     world.run_until(world.now() + SimDuration::from_secs(secs), u64::MAX);
@@ -96,8 +95,6 @@ fn the_views_fit_the_side_panel() {
     }
     let view = InvariantsView::of(&world);
     has(&check("invariants", |ui, out| invariants::invariants_ui(ui, &view, out)), "Violated at");
-    let view = EventsView::of(&world, EventFilter::Faults);
-    has(&check("events", |ui, out| events::events_ui(ui, &view, out)), "is not responding");
     for lanes in LaneOf::ALL {
         let view = GanttView::of(&world, &Accounts::of(world.jobs()), lanes);
         has(&check(lanes.name(), |ui, out| gantt::gantt_ui(ui, &view, None, out)), "Backfilled");

@@ -7,7 +7,7 @@ use switchyard_terminal::{PROMPT, TerminalView};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, take_right};
-use crate::details::column_in;
+use crate::details::{column_in, scrolling_html};
 use crate::focus::{is_entered, is_key_pressed_for, is_pressed};
 use crate::html::{self, ControlId, Element, group, room, text};
 use crate::outbox::Outbox;
@@ -44,11 +44,8 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String
     let height = room(ui.ctx(), "terminal").map_or(row, |output| output.height().min(most));
     let rect = ui.allocate_space(vec2(whole.width(), height)).1;
     let output = transcript(view.transcript.trim_end(), highlights).sets(ControlId::Terminal, "");
-    let output =
-        group("div.output-room.scroller", [output]).set("role", "group").set("aria-label", "Terminal output");
-    let corner = rect.min - room(ui.ctx(), "details").unwrap_or(rect).min;
-    let output = output.length("--left", corner.x).length("--top", corner.y).length("--width", rect.width());
-    html::show(ui, "terminal", output.length("--height", most).reported_as("terminal"));
+    let output = scrolling_html(ui, rect.with_max_y(rect.top() + most), "Terminal output", output);
+    html::show(ui, "terminal", output.reported_as("terminal"));
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
         let colors = UiColors::of(ui);
@@ -81,23 +78,36 @@ fn transcript(transcript: &str, highlights: &[String]) -> Element {
             !is_command && highlights.iter().any(|text| line.contains(text.as_str())),
         )
     };
-    let mut lines: Vec<_> = transcript.lines().map(|line| (kind(line), line)).collect();
-    // squeue pads its first column so much that the last one wouldn't fit, so each output loses its common indent.
-    for output in lines.split_mut(|((is_command, ..), _)| *is_command) {
-        let indent =
-            output.iter().filter_map(|(_, line)| line.find(|letter| letter != ' ')).min().unwrap_or(0);
-        output.iter_mut().for_each(|(_, line)| *line = line.get(indent..).unwrap_or_default());
-    }
+    let mut lines: Vec<_> = transcript.lines().map(|line| (kind(line), line.to_owned())).collect();
+    lines.split_mut(|((is_command, ..), _)| *is_command).for_each(narrow_gaps);
     let chunks = lines.chunk_by(|a, b| a.0 == b.0).map(|chunk| {
         let (is_command, is_table, stands_out) = chunk[0].0;
         text(
             if is_table { "div.columns" } else { "div" },
-            String::from_iter(chunk.iter().flat_map(|(_, line)| [*line, "\n"])),
+            String::from_iter(chunk.iter().flat_map(|(_, line)| [line, "\n"])),
         )
         .set_some("translate", (is_command || is_table).then_some("no"))
         .set_some("data-highlight", stands_out.then_some(""))
     });
     group("div.terminal", chunks)
+}
+
+/// squeue pads its columns so much that the last one wouldn't fit. So where every line of an output is blank, only one space stays.
+fn narrow_gaps<T>(output: &mut [(T, String)]) {
+    let mut is_used = Vec::new();
+    for (_, line) in &*output {
+        is_used.resize(is_used.len().max(line.chars().count()), false);
+        is_used.iter_mut().zip(line.chars()).for_each(|(is_used, letter)| *is_used |= letter != ' ');
+    }
+    let is_kept = |column: usize| is_used[column] || column > 0 && is_used[column - 1];
+    for (_, line) in output {
+        *line = line
+            .chars()
+            .enumerate()
+            .filter(|(column, _)| is_kept(*column))
+            .map(|(_, letter)| letter)
+            .collect();
+    }
 }
 
 pub(crate) struct LineStyle {
@@ -194,5 +204,17 @@ pub(crate) fn shortcuts_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
             .clicked()
     {
         ui.copy_text(view.transcript.clone());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn narrowed_columns_stay_aligned() {
+        let mut output = ["   JOBID    NAME  ST", "       7   naïve   R"].map(|line| ((), line.to_owned()));
+        narrow_gaps(&mut output);
+        assert_eq!(output.map(|((), line)| line), ["JOBID  NAME ST", "    7 naïve  R"]);
     }
 }

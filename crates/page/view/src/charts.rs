@@ -54,7 +54,6 @@ pub struct Curve {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
     pub title: &'static str,
-    pub question: &'static str,
     pub answer: String,
     /// In a comparison, whether the run on screen is worse where its curve is the higher one.
     pub is_more_worse: Option<bool>,
@@ -151,7 +150,6 @@ impl ChartsView {
         let share = |part: u32, whole: u32| f64::from(part) * 100.0 / f64::from(whole.max(1));
         let utilisation = Chart {
             title: if gpus { "GPU utilization" } else { "CPU utilization" },
-            question: "How busy is the cluster?",
             answer: format!(
                 "{} of {} are allocated to jobs.",
                 grouped(now.busy.into()),
@@ -167,7 +165,6 @@ impl ChartsView {
         };
         let jobs = Chart {
             title: "Jobs",
-            question: "Is the cluster keeping up?",
             answer: format!(
                 "{} running, with {} pending.",
                 counted_are(now.running.into(), "job"),
@@ -186,7 +183,6 @@ impl ChartsView {
         };
         let wait = Chart {
             title: "Mean wait per start",
-            question: "How long do jobs wait?",
             answer: match world.mean_wait_per_start() {
                 Some(wait) => format!("On average, a job started after {}.", span(wait)),
                 None => "No job has started yet.".to_owned(),
@@ -201,7 +197,6 @@ impl ChartsView {
         };
         let fragmentation = Chart {
             title: "Fragmentation",
-            question: "How scattered is the free capacity?",
             answer: format!("{} free on partly used nodes.", counted_are(now.carved.into(), unit)),
             is_more_worse: None,
             about: Metric::Fragmentation.definition(),
@@ -223,43 +218,41 @@ impl ChartsView {
     /// Charts of a run and its baseline, starting shortly before they diverge.
     pub fn with_baseline(world: &World, baseline: &BaselineView) -> Self {
         let [shown, other] = baseline.courses().map(|course| &course.curve[..]);
-        let chart =
-            |(title, question), about, is_more_worse, unit, digits: usize, value: &dyn Fn(&Point) -> f64| {
-                let last = |points: &[Point]| format!("{:.digits$}{unit}", points.last().map_or(0.0, value));
-                let curve = |name: &str, shows, points: &[Point]| Curve {
-                    name: name.to_owned(),
-                    shows,
-                    points: points.iter().map(|point| [hours(point.at), value(point)]).collect(),
-                };
-                let values = || shown.iter().chain(other).map(value);
-                let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
-                Chart {
-                    title,
-                    about,
-                    question,
-                    answer: format!(
-                        "{title}: {}. {}: {}.",
-                        last(shown),
-                        capitalised(&baseline.label),
-                        last(other)
-                    ),
-                    is_more_worse,
-                    now: instead(&last(shown), &last(other), &baseline.label),
-                    unit,
-                    bottom: (least - 0.15 * (most - least)).min(most - 1.0).floor().max(0.0),
-                    top: None,
-                    curves: vec![
-                        curve("this run", Shows::Shown, shown),
-                        curve(&baseline.label, Shows::Other, other),
-                    ],
-                }
+        let chart = |title, about, is_more_worse, unit, digits: usize, value: &dyn Fn(&Point) -> f64| {
+            let last = |points: &[Point]| format!("{:.digits$}{unit}", points.last().map_or(0.0, value));
+            let curve = |name: &str, shows, points: &[Point]| Curve {
+                name: name.to_owned(),
+                shows,
+                points: points.iter().map(|point| [hours(point.at), value(point)]).collect(),
             };
+            let values = || shown.iter().chain(other).map(value);
+            let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
+            Chart {
+                title,
+                about,
+                answer: format!(
+                    "{title}: {}. {}: {}.",
+                    last(shown),
+                    capitalised(&baseline.label),
+                    last(other)
+                ),
+                is_more_worse,
+                now: instead(&last(shown), &last(other), &baseline.label),
+                unit,
+                bottom: (least - 0.15 * (most - least)).min(most - 1.0).floor().max(0.0),
+                top: None,
+                curves: vec![
+                    curve("this run", Shows::Shown, shown),
+                    curve(&baseline.label, Shows::Other, other),
+                ],
+            }
+        };
         // Use the mean, because a single sample swings with every large job.
         let [mean_here, mean_there] =
             baseline.courses().map(|course| world.units().saturating_sub(course.idle).to_string());
         let busy = if world.fleet().has_gpus() { "Busy GPUs" } else { "Busy CPUs" };
         let pending = chart(
-            ("Pending jobs", "Is the queue longer?"),
+            "Pending jobs",
             "Jobs that have been accepted and are waiting to start.",
             Some(true),
             "",
@@ -267,21 +260,17 @@ impl ChartsView {
             &|point| point.pending.into(),
         );
         let wait = chart(
-            ("Total wait since the change", "Do jobs wait longer?"),
+            "Total wait since the change",
             "Time spent pending since the two runs diverged, summed over all jobs.",
             Some(true),
             " h",
             1,
             &|point| point.waited.as_secs_f64() / 3_600.0,
         );
-        let running = chart(
-            ("Running jobs", "Are fewer jobs running?"),
-            "Jobs that have started and not yet ended.",
-            None,
-            "",
-            0,
-            &|point| point.running.into(),
-        );
+        let running =
+            chart("Running jobs", "Jobs that have started and not yet ended.", None, "", 0, &|point| {
+                point.running.into()
+            });
         let about = "The number allocated to jobs. The mean covers the time since the two runs diverged.";
         let busy = Chart {
             now: format!("mean {}", instead(&mean_here, &mean_there, &baseline.label)),
@@ -289,9 +278,7 @@ impl ChartsView {
                 "{busy} on average: {mean_here}. {}: {mean_there}.",
                 capitalised(&baseline.label)
             ),
-            ..chart((busy, "Is the cluster less busy?"), about, Some(false), "", 0, &|point| {
-                point.busy.into()
-            })
+            ..chart(busy, about, Some(false), "", 0, &|point| point.busy.into())
         };
         let charts = vec![busy, pending, wait, running];
         let end = hours(baseline.difference.at);

@@ -47,7 +47,10 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
             format!(
                 "{:?}",
                 (
-                    switchyard_actions::events::EventsView::of(&world, Default::default()),
+                    switchyard_actions::events::EventsView::of(
+                        &world,
+                        switchyard_actions::events::EventFilter::All
+                    ),
                     export.rows(false),
                     export.command()
                 )

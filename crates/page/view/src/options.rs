@@ -66,7 +66,7 @@ impl ViewOptions {
 
     pub fn take_link(&mut self, display: &Display) {
         self.lanes = display.lanes.unwrap_or(Display::LANES);
-        self.filter = display.events.unwrap_or(Display::EVENTS);
+        self.filter = display.events.unwrap_or(display.default_events());
         self.part = display.jobs.unwrap_or_default();
         self.sort = display.sort.map(|(by, falls)| Sort { by, falls }).unwrap_or_default();
     }

@@ -44,7 +44,7 @@ impl EventsView {
             .iter()
             .rev()
             .zip(numbers)
-            .filter(|(record, _)| filter.shows(&record.event))
+            .filter(|(record, _)| filter.shows(world, record.at, &record.event))
             .peekable();
         let mut decided = decisions::listed(world)
             .rev()

@@ -36,7 +36,11 @@ pub struct Display {
 impl Display {
     pub const COLORS: Coloring = Coloring::Account;
     pub const LANES: LaneOf = LaneOf::Node;
-    pub const EVENTS: EventFilter = EventFilter::All;
+
+    /// The filter of a link without `events`. One that opens Events shows them all, as it always has.
+    pub fn default_events(&self) -> EventFilter {
+        if self.tab == Some(Some(Tab::Events)) { EventFilter::All } else { EventFilter::default() }
+    }
 }
 
 impl Tool {
