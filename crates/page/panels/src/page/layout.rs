@@ -169,8 +169,11 @@ impl Layout {
 
     fn place_actions(&self, view: &PageView, has_scene_panel: bool) -> ActionsPlace {
         let (is_narrow, has_many) = (self.page.x < ONE_ROW, view.lab.as_ref().is_some_and(has_many_buttons));
-        let is_crowded =
-            self.has_investigation || has_scene_panel || self.has_details && self.worksheet.is_some();
+        let has_board = view.lab.as_ref().is_some_and(|lab| lab.board.is_some());
+        let is_crowded = has_board
+            || self.has_investigation
+            || has_scene_panel
+            || self.has_details && self.worksheet.is_some();
         match self.kind {
             LayoutKind::Phone if is_crowded && !has_many => ActionsPlace::RowAbove,
             LayoutKind::Phone => ActionsPlace::TwoRowsAbove,
