@@ -56,7 +56,7 @@ fn tell_shell(
     let lab = session.lab();
     // A link can open a lab with another seed or policy, and a submission couldn't replay that.
     let lab_file = if simulation.source.scenario == lab.source().scenario { &lab.text } else { "" };
-    let (step, is_finished) = (session.step_id(), labs.view().is_some_and(|view| view.is_last));
+    let (step, is_finished) = (session.goal_step_id(), labs.view().is_some_and(|view| view.is_last));
     browser.run(Command::RecordMoves { lab_file, moves: write_moves(&told.1), step, is_finished });
 }
 

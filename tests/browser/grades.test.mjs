@@ -113,7 +113,7 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
   await teacher.click('Show the work of s2');
   await page.locator('#class-student').getByText(/^2\smin instead of \d+\smin: saved too often$/).waitFor();
   await teacher.click('Back to summary');
-  await page.setViewportSize({ width: 340, height: 700 });
+  await page.setViewportSize({ width: 280, height: 700 });
   await teacher.click('1 more lab ›');
   await sees('‹ 1 earlier lab');
   await teacher.field('Moodle').check();

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { FORMATS } from '../../web/shell/share/code.mjs';
 import { kindsFor } from '../../web/shell/share/kinds.mjs';
 import { siteAddress, useBrowser } from './harness/browser.mjs';
-import { untilStatus } from './harness/element.mjs';
+import { untilStatus, yardAt } from './harness/element.mjs';
 import { AXE, axeFindings } from './harness/figures.mjs';
 import { visitHost } from './harness/host.mjs';
 import { drawStudioFrames, shareAs } from './harness/studio.mjs';
@@ -107,6 +107,32 @@ test('the poster that Share saves is the one that its code names, and shows the 
   assert.equal(await poster.evaluate((/** @type {HTMLImageElement} */ image) => image.decode().then(() => image.naturalWidth)), 1024);
   assertNoErrors(host);
   assertNoErrors(visited);
+});
+
+test('an embed of a killed node starts before the kill, stops where its author was, and leaves most of its height to the scene', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=2&scene=cluster&workload=level&i=12min:crash_node:n13&t=1110&paused=1', settings });
+  await shareAs(visited, 'Embed');
+  const code = await visited.page.getByLabel('Embed code').inputValue();
+  assert.match(code, /t=570&amp;end=1110&amp;replay=1" .*controls="kill-node"/);
+
+  // The host doesn't have the poster's file.
+  const host = await visitHost(t, `<main style="max-width: 680px">${code.replace(/ poster="[^"]*"/, '')}</main>`);
+  await (await yardAt(host.page)).evaluate((yard) => yard.load());
+  const reader = await host.embedded('switch-yard iframe');
+  await reader.act({ set_speed: 3600 });
+  await reader.locate('Replay');
+  await reader.untilText(/with n13 up/, 'Metrics');
+  assert.equal((await reader.state()).now_micros, 1110e6);
+  assert.deepEqual(await reader.frame.getByRole('button', { name: /^(Kill|Partition)/ }).allInnerTexts(), ['Kill a node']);
+  const sceneShare = () => reader.frame.locator('[data-room="scene"]').evaluate((scene) => scene.clientHeight / innerHeight);
+  assert.ok(await sceneShare() >= 2 / 3, `${await sceneShare()}`);
+  await host.page.setViewportSize({ width: 390, height: 664 });
+  await reader.frames(12);
+  assert.ok(await sceneShare() >= 2 / 3, `${await sceneShare()} on a phone`);
+
+  await reader.press('Replay');
+  await reader.until('the run to start again', (state) => state.now_micros < 1110e6);
+  assertNoErrors(host);
 });
 
 test('the code of every kind of embed has its final size before the script arrives', async (t) => {

@@ -148,14 +148,15 @@ function showClass(index = 0, problem = kept.warning) {
   const files = `${counted(shown.files, 'submission')} from ${counted(shown.students.length, 'student')}`;
   const choice = make('select', { onchange: () => showClass(choice.selectedIndex).querySelector('select')?.focus() },
     ...book.classes.map((one) => make('option', { selected: one === shown }, `${one.title} (${counted(one.students.length, 'student')})`)));
+  const graded = kept.rubrics.length > 0 ? ` Graded against your assignment ${kept.rubrics.map(({ title }) => `“${title}”`).join(' and ')}.` : '';
   const isOnly = book.classes.length === 1;
   return frame(
     shown.headline,
-    `${(isOnly && !missing && kept.source) || shown.title} has ${files}. Each student is counted once.`,
+    `${(isOnly && !missing && kept.source) || shown.title} has ${files}. Each student is counted once.${graded}`,
     isOnly ? '' : make('label', { className: 'problems' }, `These files belong to ${book.classes.length} assignments. Show `, choice),
     missing ? make('p', { className: 'problems', role: 'alert' }, `${missing} Add the assignment to score them.`) : '',
     ...notes,
     summary(shown),
-    make('footer', {}, ...tools, assignment, make('p', {}, privacy), ...exportControls(shown, index)),
+    make('footer', {}, ...tools, assignment, make('p', {}, privacy), exportControls(shown, index)),
   );
 }

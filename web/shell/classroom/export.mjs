@@ -42,17 +42,18 @@ function save(name, csv) {
 export function exportControls(shown, index) {
   const choices = [...Object.keys(SITES), 'CSV'].map((name) =>
     make('label', {}, make('input', { type: 'radio', name: 'format', checked: name === format, onchange: () => { format = name; } }), name));
-  return [
+  return make('div', { className: 'export' },
     make('div', { className: 'format', role: 'radiogroup', ariaLabel: 'Format' }, 'Format', make('div', {}, ...choices)),
-    button(`Export ${counted(shown.students.length, 'grade')}`, () => showExport(shown, index), MAIN),
-  ];
+    button(`Export ${counted(shown.students.length, 'grade')}`, () => showExport(shown, index), MAIN));
 }
 
 /** @param {HTMLInputElement} input */
 function pointsIn({ value, readOnly }) {
   const points = readOnly ? Number(value) : typedNumber(value);
-  if (Number.isNaN(points)) throw new Error('Enter the points without a thousands separator, as in 1000 or 12.5.');
-  return points;
+  if (!Number.isNaN(points)) return points;
+  if (!value.trim()) throw new Error('Enter the number of points.');
+  if (/\d[.,\s]\d{3}/.test(value)) throw new Error('Enter the points without a thousands separator, as in 1000 or 12.5.');
+  throw new Error(`“${value}” isn’t a number of points. Enter one such as 100 or 12.5.`);
 }
 
 /**

@@ -53,7 +53,7 @@ export function showDialog(title, ...contents) {
   const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: closeDialog });
   const status = make('p', { className: 'fine', role: 'status' });
   const card = make('div', { className: 'card' }, make('h1', { dir: 'auto' }, title), ...contents, status, close);
-  return openDialog(make('dialog', { id: 'classroom', ariaLabel: title, onclose: closeDialog }, card));
+  return openDialog(make('dialog', { id: 'classroom', ariaLabel: title, onclose: closeDialog, oninput: clearError }, card));
 }
 
 /**
@@ -96,19 +96,28 @@ export function onDrop(dialog, take) {
 }
 
 /** @param {string} sentence shown in the dialog, or else as a notice */
-export function say(sentence) {
+export function say(sentence, isError = false) {
   const status = document.querySelector('#classroom [role=status]');
   if (!status) return notify(sentence);
   status.textContent = sentence;
+  status.classList.toggle('error', isError);
   status.scrollIntoView({ block: 'nearest' });
+}
+
+/** An error is about the last try, so it leaves with the next try or edit. */
+function clearError() {
+  const status = document.querySelector('#classroom [role=status].error');
+  status?.classList.remove('error');
+  status?.replaceChildren();
 }
 
 /** @param {() => unknown} action whose failure is shown to the user */
 export async function attempt(action) {
+  clearError();
   try {
     await action();
   } catch (error) {
-    say(error instanceof Error ? error.message : String(error));
+    say(error instanceof Error ? error.message : String(error), true);
   }
 }
 

@@ -61,6 +61,11 @@ impl Names {
         Some(self.0.as_ref()?.join(","))
     }
 
+    /// Keeps the default letters as the names of these rows, for a board that would number them otherwise.
+    pub fn spelled_out(&self, rows: usize) -> Names {
+        Names(Some((0..rows).map(|row| self.get(row)).collect()))
+    }
+
     fn all(&self) -> &[String] {
         self.0.as_deref().unwrap_or_default()
     }

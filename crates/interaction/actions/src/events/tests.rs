@@ -17,6 +17,16 @@ fn job_events_are_listed_newest_first() {
 }
 
 #[test]
+fn the_default_filter_hides_routine_events_but_not_a_job_that_a_fault_stopped() {
+    let mut world = world(3, vec![job(7, "a", 1, 600, 2), job(8, "a", 1, 10, 1)], 30);
+    world.apply(Command::CrashNode(NodeId(1))).unwrap();
+    pass(&mut world, 60);
+    let mut lines = words(&world, EventFilter::default());
+    lines.retain(|line| line.starts_with("Job") || line.contains(" is up "));
+    assert!(matches!(&lines[..], [only] if only.starts_with("Job 7 was requeued")), "{lines:?}");
+}
+
+#[test]
 fn a_preemption_event_includes_its_details() {
     let terms = r#"{"by": 9, "at": 0, "until": 0, "requeue_delay": null, "checkpoint": 0}"#;
     let mut terms: Preempted = serde_json::from_str(terms).unwrap();

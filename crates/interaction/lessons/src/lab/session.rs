@@ -134,6 +134,14 @@ impl Session {
         &self.player.step().id
     }
 
+    /// The ID of the step whose goal the student is working on. An experiment's run and result belong to its setup.
+    pub fn goal_step_id(&self) -> &str {
+        match self.player.step().stage() {
+            Some(Stage::Run | Stage::Verdict) => &self.player.lab.steps[self.player.attempt.step].id,
+            Some(Stage::Setup) | None => self.step_id(),
+        }
+    }
+
     /// The challenge of the current step.
     pub fn task(&self) -> Option<Task> {
         self.player.task()

@@ -48,8 +48,7 @@ impl TableSpec {
         let mut order = Vec::from_iter(0..table.rows.len());
         order.shared_sort_by_key(|job| table.rows[*job].arrival);
         let rows: Vec<_> = order.iter().map(|job| table.rows[*job]).collect();
-        let names = (table.names != Names::LETTERS)
-            .then(|| order.iter().map(|job| table.names.get(*job)).collect::<Vec<_>>().join(","));
+        let names = Some(order.iter().map(|job| table.names.get(*job)).collect::<Vec<_>>().join(","));
         let is_rounded =
             rows.iter().flat_map(|row| [row.arrival, row.runtime]).any(|time| 100 * minutes(time) != time.0);
         let jobs = rows.iter().map(|row| (minutes(row.arrival), row.nodes, minutes(row.runtime))).collect();
@@ -86,10 +85,9 @@ impl TableSpec {
             fleet,
             minutes_per_column: step,
             jobs,
-            names: self
-                .names
-                .as_ref()
-                .map_or(Ok(Names::LETTERS), |names| Names::from_link(names, self.jobs.len()))?,
+            names: self.names.as_ref().map_or(Ok(Names::LETTERS), |names| {
+                Names::from_link(names, self.jobs.len()).map(|names| names.spelled_out(self.jobs.len()))
+            })?,
             head: 0,
             fcfs,
             goal: Vec::new(),

@@ -247,7 +247,7 @@ fn a_handout_keeps_the_decimals_of_its_goal() {
 fn on_one_node_the_goal_is_shortest_first_and_no_job_starts_before_it_arrives() {
     let mut page = handed_out("nodes=1&jobs=0:1:24,0:1:3,3:1:3");
     assert_eq!(scores(&page), [(16, 0), (16, 0), (2, 0)]);
-    assert_eq!(page.send(&place_piece(2, 1)).view().caption().0, "Job 3 doesn't arrive until 00:03.");
+    assert_eq!(page.send(&place_piece(2, 1)).view().caption().0, "Job C doesn't arrive until 00:03.");
     assert_eq!(page.send(&place_piece(1, 1)).send(&place_piece(2, 2)).view().goal_met, Some(true));
 }
 

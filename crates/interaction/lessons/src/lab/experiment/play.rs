@@ -24,7 +24,7 @@ const ACTIONS_IN_SUMMARY: usize = 4;
 #[derive(Clone, Debug, Default)]
 pub(in crate::lab) struct Attempt {
     /// The index of the setup's step.
-    step: usize,
+    pub(in crate::lab) step: usize,
     /// The index of each setting's option.
     pub(super) choices: Vec<usize>,
     /// The world before the run.

@@ -126,6 +126,7 @@ fn a_missed_try_is_recorded_and_changing_a_setting_starts_the_next() {
     let start = page.send(&LabIntent::Next).is_at("runbook").time.world().digest();
     page.send(&place_piece(0, 99)).send(&place_piece(99, 0)).send(&place_piece(1, 2)).press("Run it");
     assert_eq!(page.watch(0.7).is_at("runbook-result").view().goal_met, Some(false));
+    assert_eq!(page.session.goal_step_id(), "runbook");
     let grade = |moves: &[Move]| {
         let lab = lab("key-rotation.2");
         let attempts = [Transcript::replay(Arc::clone(&lab), moves).ok()?];
