@@ -10,7 +10,7 @@ export interface Attributes {
   policy?: string | null;
   /** A Switchyard link or its fragment. `lab`, `seed`, `t`, and `policy` override it. */
   state?: string | null;
-  /** For a figure, up to two controls, such as `backfill`. */
+  /** A level, or a list of the actions to offer, such as `kill-node backfill`. For a figure, up to two controls, such as `backfill`. */
   controls?: 'minimal' | 'full' | 'none' | (string & {}) | null;
   /** `auto` matches the surrounding page. */
   theme?: 'auto' | 'dark' | 'light' | null;

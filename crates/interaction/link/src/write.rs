@@ -2,7 +2,6 @@
 //!
 //! Besides the keys that people write by hand, the page writes these, which are just as stable:
 //!
-//! - **`end`:** The latest time reached, if `t` is earlier.
 //! - **`event`:** The count of events and interventions, if paused between two in the same microsecond.
 //! - **`path`:** Lab moves: `n` next, `a1` answer, `b0` button, `s0.2` setting and option, `x{"script":"…"}` script for
 //!   a challenge, `t90` wait until, `e` end of step, `r` restart, or an intervention.
@@ -151,6 +150,7 @@ impl Parts {
         parts.put("end", moment.end.map(moment_text));
         parts.put("speed", link.speed.map(|speed| ((speed * 1e5).round() / 1e5).to_string()));
         parts.number("paused", link.paused.map(u64::from));
+        parts.number("replay", link.replay.then_some(1));
         if let Some(Compared { plan, on_yard, has_results }) = &link.compared {
             parts.put("compare", Some(plan.policies.join(",")));
             parts.put("compare_limits", Some(plan.limits.join(",")).filter(|limits| limits != "as-given"));
