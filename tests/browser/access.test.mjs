@@ -55,7 +55,7 @@ test('regions come in reading order, and every control of every tab has a name',
   await visited.act('pause');
   const first = await tree(visited);
   const regions = first.filter((node) => node.role === 'region').map((node) => node.name);
-  assert.deepEqual(regions, ['Navigation', 'What is happening', 'Queue', 'Metrics', 'Timeline', 'Actions', 'Scene']);
+  assert.deepEqual(regions, ['Navigation', 'What is happening', 'Queue', 'View', 'Metrics', 'Timeline', 'Actions', 'Scene']);
   assert.equal(first.find((node) => node.name === 'Kill the leader')?.is.keyshortcuts, 'K');
   await activate(visited, 'button', 'Details');
   for (const tab of ['Metrics', 'Raft', 'All 31 invariants hold', 'Events', 'Terminal', 'Jobs', 'Schedule']) {

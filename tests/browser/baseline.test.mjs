@@ -86,7 +86,7 @@ test('a run that was kept over a reload has its baseline', FULL, async (t) => {
 test('a phone has the explanation, the switch and the difference', FULL, async (t) => {
   const visited = await visitReady(t, { settings: PHONE });
   await atTheFirstMoment(visited);
-  await visited.untilText(/Lit tiles are GPUs at work, colored by team\. Tap a node to look inside\./);
+  await visited.untilText(/Lit tiles are busy GPUs, colored by team\. Tap a node, or cut a wire\./);
   await visited.press('Backfill');
   await compareAt(visited, 1800);
   await visited.untilText(/no job may pass job \d+\./, 'What is happening');

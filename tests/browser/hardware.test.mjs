@@ -124,8 +124,8 @@ test('a phone in landscape labels the scene, says Tap, and names the fences when
   await visited.untilCaption(/Tap a node/);
   /** @param {string} name */
   const label = (name) => visited.until(name, (now) => now.captions.labels.some((text) => text.startsWith(name)));
-  await label('Control plane');
-  await label('Job queue');
+  await label('Raft');
+  await label('Queue (height: time limit)');
   for (const replica of [0, 1, 2]) await visited.act({ kill: { replica } });
   await visited.runTo(Math.ceil((await visited.state()).now_micros / 1e6) + 400);
   await label('These nodes lost contact');

@@ -136,7 +136,7 @@ test('with normal text', async (t) => {
     // These prefixes are only spoken.
     const texts = all.filter((part) => !WORDLESS.includes(part.name) && !isTime(part)).map((part) => part.name.replace(/^(Speed|Cluster): /, ''));
     const words = texts.join(' ').split(/\s+/);
-    for (const word of ['Break', 'Backfill', 'utilization:', 'Learn', 'queue']) assert.ok(words.includes(word), `${word} is counted`);
+    for (const word of ['Break', 'Backfill', 'utilization:', 'Learn', 'Queue']) assert.ok(words.includes(word), `${word} is counted`);
     assert.ok(words.length <= 75, `${words.length} words: ${words.join(' ')}`);
   });
   await checkAllSizes(t, visited);

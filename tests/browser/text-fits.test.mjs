@@ -112,7 +112,7 @@ test('on the first screen, only the timeline is painted, and a longer translatio
   await visited.frames(4);
   assert.deepEqual([await page.evaluate(defects, true), await sizes()], [[], before]);
   await visited.runTo(900);
-  for (const words of ['Killéé a nodeéé', 'Backfillééé', 'Pendingééé jobséé', 'nowé', /^Controlééé planeéé/]) {
+  for (const words of ['Killéé a nodeéé', 'Backfillééé', 'Pendingééé jobséé', 'nowé', /^Raftéé controlééé planeéé/]) {
     assert.ok(await page.getByText(words, { exact: true }).isVisible(), String(words));
   }
   assertNoErrors(visited);

@@ -30,7 +30,7 @@ test('a pointer cuts off one rack, and splits the replicas two against three', a
   const menu = (await page.locator('[data-menu="Context"] .popup').boundingBox()) ?? assert.fail();
   assert.ok(menu.x > DROP[0] + 30, 'the menu is beside the rack');
   await visited.press('Cut off rack R6');
-  await untilLabel(visited, 'No replicas');
+  await untilLabel(visited, "Can't reach the leader");
   await visited.click(...DROP);
   await visited.press('Repair');
   await visited.until('repaired', (state) => state.partitions === 0);

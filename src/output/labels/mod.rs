@@ -158,9 +158,6 @@ fn draw(
         }
         let has_room = (free.height() >= ROOMY || scene.staging.is_low) && page.details().is_none();
         drawn.labels.extend(labeling.names(&names(scene, is_calm && has_room, is_on_replicas)));
-        if explains && is_calm && has_room {
-            drawn.labels.extend(labeling.names(labels::wire_hint(scene).as_slice()));
-        }
     }
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag, (free, &obstacles));

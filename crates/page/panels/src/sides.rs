@@ -3,7 +3,6 @@
 use egui::{Context, LayerId, Rangef, Rect, Stroke, pos2};
 use switchyard_actions::words::grouped;
 use switchyard_controls::scenes::side_by_side::{LEFT, Pair};
-use switchyard_view::layout::labels::NEXT_IN_LINE;
 use switchyard_view::scenes::side_by_side::{SideOption, SidesView};
 use switchyard_view::staging::Pane;
 
@@ -115,7 +114,7 @@ impl SidesUi<'_> {
             if let Some(at) = queue.scheduler.filter(|at| (scene.center().x..scene.right()).contains(at)) {
                 painter.vline(at, top..=top + 7.0, stroke);
                 pending = pending
-                    .with([text("p.next-in-line", NEXT_IN_LINE)])
+                    .with([text("p.next-in-line", "Next in line")])
                     .length("--scheduler", scene.right() - at);
             }
             if let Some(Rangef { min, max }) = queue.jobs {

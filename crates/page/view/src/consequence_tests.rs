@@ -142,5 +142,7 @@ fn a_job_that_skips_the_queue_beside_the_reservation_reaches_past_it() {
     }
     insta::assert_snapshot!(caption(&world, None).text(), @"Job 3 skipped ahead to use idle GPUs. That won't delay job 2's reservation.");
     let strip = BackfillGap::of(&world, &Gap::of(&world, world.began()).unwrap(), &|_| 0).unwrap();
-    assert!(strip.blocks[0].share > 1.0 && strip.blocks[0].texts[0].ends_with("where job 2 won't run"));
+    assert!(
+        strip.blocks[0].share > 1.0 && strip.blocks[0].texts[0].ends_with("on nodes that job 2 won't need")
+    );
 }

@@ -124,8 +124,8 @@ fn without_replicas(scene: &SceneState, side: &Side) -> Option<Label> {
         FloorPlan::Tiers(_) if pose.at.y <= 0.0 => (pose.world(Vec3::Z * 1.2), ' '),
         _ => (pose.world(size * vec3(0.0, 1.0, -0.5) + Vec3::Y * 0.04), ' '),
     };
-    let cause = if side.can_receive { "Can't send" } else { "No replicas" };
-    Some(Label::new(at, format!("{cause}:{space}gets no new jobs"), LabelKind::Blocked))
+    let cause = if side.can_receive { "Can't send" } else { "Can't reach the leader" };
+    Some(Label::new(at, format!("{cause}:{space}no new jobs"), LabelKind::Blocked))
 }
 
 /// The first lease to run out. Dead nodes show their own, on their faces or on the pins of a hall.

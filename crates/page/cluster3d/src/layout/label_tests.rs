@@ -79,11 +79,10 @@ fn services_appear_when_they_fail_and_say_what_is_wrong() {
         [
             "Leader (starts jobs)",
             "Nodes (8 GPUs each)",
-            "Control plane (Raft replicas)",
-            "Log of\ndecisions",
-            "Job queue (height: time limit)",
+            "Raft control plane",
+            "Decision\nlog",
+            "Queue (height: time limit)",
             "Users submit here",
-            "Next in line"
         ]
     );
     assert_eq!(world.apply(switchyard_sim::Command::CrashAccounting), Ok(()));

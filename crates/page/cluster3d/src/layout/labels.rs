@@ -17,13 +17,10 @@ use super::nvl72;
 use super::pick::Bounds;
 use super::racks::{FloorPlan, PlacedRack, Showing, full_racks, placed_racks};
 use super::services::service_bounds;
-use super::wires::{is_on_floor, main_line};
 use crate::scene_state::{Health, Node, Rack, SceneState, Service, ServiceKind, ServiceState};
 use crate::staging::Staging;
 use crate::words::score_text;
 
-/// The label of the signal at the front of the queue.
-pub const NEXT_IN_LINE: &str = "Next in line";
 /// Where the labels of the queue are, relative to the lane.
 const BEFORE_LANE: Vec3 = vec3(0.0, -0.13, lane::DEPTH / 2.0 + 0.05);
 
@@ -142,18 +139,6 @@ fn terminal_name(scene: &SceneState) -> Option<Label> {
     Some(Label::new(pose.world(at), "Users submit here", kind))
 }
 
-/// Invites a newcomer to cut a wire. It goes below the right end of the main line, or below the replicas where that has no room.
-pub fn wire_hint(scene: &SceneState) -> Option<Label> {
-    let last = scene.replicas.last().filter(|_| is_on_floor(scene) && !scene.network.is_split())?.pose;
-    let at = match Hall::of(scene.racks.len()) {
-        Some(_) => last.world(Vec3::X * 2.4).with_z(main_line(scene) + 0.5),
-        None if FloorPlan::of(scene).is_tiered() => last.world(vec3(-0.2, -0.25, 0.6)),
-        None if scene.staging.is_narrow || scene.staging.is_low => return None,
-        None => last.world(Vec3::X * 1.3).with_z(main_line(scene) + 0.5),
-    };
-    Some(Label::new(at, "Cut any wire", LabelKind::Part))
-}
-
 /// NVL72 racks are unfamiliar, so they keep their labels unless the camera is on the control plane.
 const fn names_nvl72(scene: &SceneState) -> bool {
     nvl72::are_turned(scene) && (scene.replicas.is_empty() || !scene.staging.hides_queue)
@@ -179,7 +164,7 @@ pub fn state_callouts(scene: &SceneState, is_visible: &dyn Fn(Vec3) -> bool) -> 
     job.into_iter().chain(control_labels::next_lease(scene)).collect()
 }
 
-/// The number of each circled job above it, and below them what their circles mean.
+/// The numbers of the circled jobs and of the one that they wait behind, and below them what their circles mean.
 pub fn circled_jobs(scene: &SceneState) -> Vec<Label> {
     let number = |block: &Block| {
         Label::new(
@@ -188,9 +173,10 @@ pub fn circled_jobs(scene: &SceneState) -> Vec<Label> {
             LabelKind::Number,
         )
     };
-    let mut labels: Vec<Label> =
-        lane_blocks(scene).iter().filter(|block| block.is_circled).map(number).collect();
+    let blocks = lane_blocks(scene);
+    let mut labels: Vec<Label> = blocks.iter().filter(|block| block.is_circled).map(number).collect();
     if !labels.is_empty() {
+        labels.extend(blocks.first().map(|first| Label { kind: LabelKind::More, ..number(first) }));
         // The circles come and go, so the sentence has one place and one wording.
         let at = below_lane(scene, Lane::of(scene).length / 2.0);
         labels.push(Label::new(at, "With backfill, the circled jobs would start now", LabelKind::Circled));
@@ -243,22 +229,16 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
             true if plan.is_tiered() => {
                 Label::new(first.pose.world(vec3(-0.6, -0.25, 0.6)), "Raft replicas", LabelKind::Aside)
             }
-            true => Label::new(
-                first.pose.world(vec3(-0.6, -0.2, 0.6)),
-                "Control plane (Raft replicas)",
-                LabelKind::Aside,
-            ),
+            true => {
+                Label::new(first.pose.world(vec3(-0.6, -0.2, 0.6)), "Raft control plane", LabelKind::Aside)
+            }
             // The users' wire runs down the left of the row, so this goes below it if there is room.
             false if !scene.staging.is_low => Label::new(
                 scene.replicas[scene.replicas.len() / 2].pose.world(vec3(0.0, -0.13, 0.3)),
-                "Control plane (Raft replicas)",
+                "Raft control plane",
                 LabelKind::Part,
             ),
-            false => Label::new(
-                first.pose.world(TIMER.with_x(-0.75)),
-                "Control plane\nRaft replicas",
-                LabelKind::Row,
-            ),
+            false => Label::new(first.pose.world(TIMER.with_x(-0.75)), "Raft\ncontrol plane", LabelKind::Row),
         });
     }
     if let Some(last) = scene
@@ -266,21 +246,14 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
         .last()
         .filter(|last| scene.shows_log(last) && hall.is_none() && !scene.staging.is_narrow)
     {
-        let label = Label::new(last.pose.world(TIMER.with_x(0.95)), "Log of\ndecisions", LabelKind::Aside);
+        let label = Label::new(last.pose.world(TIMER.with_x(0.95)), "Decision\nlog", LabelKind::Aside);
         out.push(Label { until: Some(last.pose.world(TIMER.with_x(0.62))), ..label });
     }
     if !scene.staging.hides_queue {
         let lane = Lane::of(scene);
-        let name = if scene.staging.is_narrow { "Job queue" } else { "Job queue (height: time limit)" };
+        let name = if scene.staging.is_narrow { "Job queue" } else { "Queue (height: time limit)" };
         out.push(Label::new(below_lane(scene, lane.length * 0.45), name, LabelKind::Part));
         out.extend(terminal_name(scene));
-        out.extend((!plan.is_tiered()).then(|| {
-            Label::new(
-                lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),
-                NEXT_IN_LINE,
-                LabelKind::Part,
-            )
-        }));
     }
     out
 }

@@ -43,7 +43,7 @@ pub fn is_on_floor(scene: &SceneState) -> bool {
 }
 
 /// The z coordinate of the main line.
-pub fn main_line(scene: &SceneState) -> f32 {
+pub(super) fn main_line(scene: &SceneState) -> f32 {
     match FloorPlan::of(scene) {
         FloorPlan::Hall(_) => -1.55,
         FloorPlan::Tiers(_) => -0.1,

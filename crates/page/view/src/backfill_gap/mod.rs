@@ -57,8 +57,11 @@ impl BackfillGap {
             );
             let verb = if gap.is_filled { "skipped ahead" } else { "would fit" };
             let first = names.job_phrase(reservation.job);
-            let place =
-                if left > wait + TOLERANCE { format!(", where {first} won't run") } else { String::new() };
+            let place = if left > wait + TOLERANCE {
+                format!(", on nodes that {first} won't need")
+            } else {
+                String::new()
+            };
             GapBlock {
                 job: job.spec.id,
                 color: color_of(job),

@@ -23,7 +23,7 @@ fn snapshot_lasts(world: &World) -> Option<SimDuration> {
 /// `has_touch` is for pages that are probably used with a finger.
 pub fn headline(world: &World, controls: Controls, coloring: Coloring, has_touch: bool) -> Caption {
     let unit = unit(world.fleet());
-    let key = format!("Lit tiles are {unit}s at work, colored by {}.", coloring.name());
+    let key = format!("Lit tiles are busy {unit}s, colored by {}.", coloring.name());
     if world.environment().initial.is_some() {
         let body = "Press Play to see what could happen next. The forecast shows the range of start times.";
         if let Some(time) = snapshot_lasts(world) {
@@ -56,9 +56,9 @@ pub fn headline(world: &World, controls: Controls, coloring: Coloring, has_touch
     }
     let title = format!("Break this simulated {unit} cluster and watch it recover.");
     let body = if world.fleet().racks().len() > RACKS_PER_POD {
-        format!("Lit tiles are nodes at work. {click} a group of racks to zoom in.")
+        format!("Lit tiles are busy nodes. {click} a group of racks to zoom in.")
     } else {
-        format!("{key} {click} a node to look inside.")
+        format!("{key} {click} a node, or cut a wire.")
     };
     Caption::new(Topic::Headline, title, body)
 }
