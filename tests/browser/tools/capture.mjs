@@ -61,9 +61,9 @@ const PICTURES = {
   },
   'partition.webp': async (visited) => {
     await visited.act('partition_during_write');
-    await visited.frames(5);
-    await visited.runTo(900);
+    await visited.act('play');
     await visited.untilCaption(/moved on without/);
+    await visited.act('pause');
   },
   'wires.webp': async (visited) => {
     const racks = Array.from({ length: 12 }, (_, node) => `n${String(node + 1).padStart(2, '0')}`);
