@@ -104,7 +104,11 @@ fn draw(
     } else {
         labeling.protect(&inscribed_bounds(scene));
     }
-    let pile = if close_up.is_none() { labeling.pile() } else { Vec::new() };
+    let mut marks = Vec::new();
+    if close_up.is_none() {
+        marks = labeling.marks(labels::partition_labels(scene));
+        marks.extend(labeling.pile());
+    }
     if capture.as_ref().is_some_and(|capture| !capture.has_captions()) {
         return Ok(());
     }
@@ -114,9 +118,8 @@ fn draw(
     } else {
         hall.draw(&mut labeling.overlay, free, scene, &projection, focus.notes.len())
     };
-    drawn.labels.extend(pile);
+    drawn.labels.extend(marks);
     if close_up.is_none() {
-        drawn.labels.extend(labeling.marks(labels::partition_labels(scene)));
         if scene.scores.is_empty() {
             drawn.labels.extend(labeling.marks(labels::circled_jobs(scene)));
         }
@@ -157,7 +160,11 @@ fn draw(
             drawn.symbol(&mut labeling, !is_calm, (time.elapsed_secs(), simulation.playback.is_playing()));
         }
         let has_room = (free.height() >= ROOMY || scene.staging.is_low) && page.details().is_none();
-        drawn.labels.extend(labeling.names(&names(scene, is_calm && has_room, is_on_replicas)));
+        drawn.labels.extend(labeling.names(&names(
+            scene,
+            is_calm && has_room && !scene.network.is_split(),
+            is_on_replicas,
+        )));
     }
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag, (free, &obstacles));

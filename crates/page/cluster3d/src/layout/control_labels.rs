@@ -8,7 +8,7 @@ use super::control::TIMER;
 use super::dimensions::{CROWN, REPLICA};
 use super::hall::Hall;
 use super::hardware_labels::Callout;
-use super::labels::{Label, LabelKind};
+use super::labels::{Label, LabelKind, below_lane};
 use super::racks::{FloorPlan, placed_racks};
 use super::wires::{is_on_floor, tap_of_rack};
 use crate::scene_state::{Health, Replica, Role, SceneState};
@@ -104,7 +104,13 @@ pub(super) fn sides_on_floor(scene: &SceneState) -> Vec<Label> {
         let middle = run[0].pose.at.midpoint(run[run.len() - 1].pose.at);
         let (space, offset) =
             if is_small { ('\n', vec3(0.0, -0.17, 0.7)) } else { (' ', vec3(0.0, -0.1, 0.5)) };
-        Some(Label::new(middle + offset, format!("{name} ({up} of {all}):{space}{state}"), kind))
+        // A narrow row of racks leaves no room between the replicas and the queue.
+        let is_cramped = scene.staging.is_narrow
+            && !scene.staging.hides_queue
+            && Hall::in_scene(scene).is_none()
+            && !FloorPlan::of(scene).is_tiered();
+        let at = if is_cramped { below_lane(scene, 0.0).with_x(1.2 * middle.x) } else { middle + offset };
+        Some(Label::new(at, format!("{name} ({up} of {all}):{space}{state}"), kind))
     };
     scene.network.sides.iter().filter_map(label).collect()
 }

@@ -184,7 +184,7 @@ pub fn circled_jobs(scene: &SceneState) -> Vec<Label> {
     labels
 }
 
-fn below_lane(scene: &SceneState, along: f32) -> Vec3 {
+pub(super) fn below_lane(scene: &SceneState, along: f32) -> Vec3 {
     Lane::of(scene).pose(along).world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene)))
 }
 
