@@ -46,9 +46,9 @@ test('a pointer cuts off one rack, and splits the replicas two against three', a
 test('the keyboard selects a wire, cuts it and repairs it', async (t) => {
   const visited = await visitReady(t);
   await visited.act('pause');
-  for (const key of [';', ';']) await visited.key(key);
-  await visited.untilCaption(/^A cut here isolates rack R1\./);
-  for (const partitions of [1, 0]) {
+  for (const [caption, partitions] of /** @type {const} */ ([[/^A cut here isolates rack R1\./, 1], [/^This wire is cut\./, 0]])) {
+    for (const key of [';', ';']) await visited.key(key);
+    await visited.untilCaption(caption);
     await visited.key('x');
     await visited.until(`${partitions} partitions`, (state) => state.partitions === partitions);
   }

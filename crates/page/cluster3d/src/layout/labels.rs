@@ -12,7 +12,7 @@ use super::dimensions::RACK;
 use super::face::RELIEF;
 use super::hall::Hall;
 use super::hardware_labels::Callout;
-use super::lane::{self, Block, Lane, lane_blocks, pile_blocks, unsubmitted_blocks};
+use super::lane::{self, Block, Lane, lane_blocks, pile_blocks};
 use super::nvl72;
 use super::pick::Bounds;
 use super::racks::{FloorPlan, PlacedRack, Showing, full_racks, placed_racks};
@@ -59,8 +59,10 @@ pub enum LabelKind {
     Head,
     /// The number of jobs in the pile at the end of the queue.
     More,
-    /// What a cut keeps from working, above the jobs or racks that it concerns.
+    /// What a cut keeps from working, above the racks that it concerns.
     Blocked,
+    /// The number of jobs that wait at the terminal, to the right of it.
+    Unsubmitted,
     /// Names of the services, and what is wrong with them.
     Services,
     /// The two sides of a partition.
@@ -114,14 +116,10 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
 /// What a partition has done to each side, and to the users. These are part of the picture, so they come before any note.
 pub fn partition_labels(scene: &SceneState) -> Vec<Label> {
     let mut out = control_labels::sides_on_floor(scene);
-    out.extend(unsubmitted_blocks(scene).last().map(|last| {
-        let lane = Lane::of(scene);
-        let above = lane.pose(lane.length + 0.15).at.with_y(last.pose.at.y.max(0.3) + 0.17);
-        Label::new(
-            above,
-            format!("{} can't be submitted", counted(scene.unsubmitted_count as u64, "job")),
-            LabelKind::Blocked,
-        )
+    let terminal = Lane::of(scene).terminal().filter(|_| scene.unsubmitted_count > 0);
+    out.extend(terminal.map(|Bounds { pose, size }| {
+        let text = format!("{} can't be submitted", counted(scene.unsubmitted_count as u64, "job"));
+        Label::new(pose.world(size * vec3(0.6, 0.4, 0.0)), text, LabelKind::Unsubmitted)
     }));
     if !out.is_empty() {
         out.extend(terminal_name(scene));
@@ -131,7 +129,7 @@ pub fn partition_labels(scene: &SceneState) -> Vec<Label> {
 
 fn terminal_name(scene: &SceneState) -> Option<Label> {
     let Bounds { pose, size } = Lane::of(scene).terminal()?;
-    // A button in the corner may cover the floor below it, but a partition piles up jobs beside it.
+    // A button in the corner may cover the floor below it, but in a partition its side is for the jobs that wait there.
     let (at, kind) = match scene.staging.is_narrow || scene.network.is_split() {
         true => (vec3(0.0, -0.1 - 0.4 * clearance(scene), size.z / 2.0), LabelKind::Services),
         false => (vec3(0.6 * size.x, 0.7 * size.y, 0.0), LabelKind::Aside),

@@ -123,7 +123,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
     let centered = Rect::from_center_size(at, size);
     let rect = match kind {
         LabelKind::Pointer => Align2::RIGHT_BOTTOM.anchor_size(at + vec2(6.0, 2.0), size),
-        LabelKind::Leader | LabelKind::Replica | LabelKind::Aside => {
+        LabelKind::Leader | LabelKind::Replica | LabelKind::Aside | LabelKind::Unsubmitted => {
             Align2::LEFT_CENTER.anchor_size(at, size)
         }
         LabelKind::Bracket => {
@@ -176,6 +176,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
             | LabelKind::Number
             | LabelKind::More
             | LabelKind::Blocked
+            | LabelKind::Unsubmitted
     );
     (is_attached || !overlay.subjects.iter().any(|subject| subject.intersects(rect))).then_some(Placed {
         kind,
@@ -216,7 +217,7 @@ fn show(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors) 
         LabelKind::Leader => colors.leader_text,
         LabelKind::OnPart(Surface::Plain) => UiColors::of_theme(egui::Theme::Dark).text,
         LabelKind::Majority => colors.ok,
-        LabelKind::Minority | LabelKind::Blocked => colors.bad,
+        LabelKind::Minority | LabelKind::Blocked | LabelKind::Unsubmitted => colors.bad,
         LabelKind::Circled | LabelKind::Number => colors.info,
         LabelKind::OnPart(Surface::Silver) => Color32::BLACK,
         LabelKind::OnPart(Surface::Job(color)) => {
@@ -227,7 +228,7 @@ fn show(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors) 
     };
     let anchor = match kind {
         LabelKind::Pointer | LabelKind::Bracket | LabelKind::Row => Align::Max,
-        LabelKind::Leader | LabelKind::Replica | LabelKind::Aside => Align::Min,
+        LabelKind::Leader | LabelKind::Replica | LabelKind::Aside | LabelKind::Unsubmitted => Align::Min,
         _ => Align::Center,
     };
     // A thin outline in the background's color keeps the text readable over lines.

@@ -25,7 +25,7 @@ const PER_LINE_PIXEL: f32 = 12.0;
 /// In a scene lower than this, a line of the same length crosses more, so it costs more.
 const HIGH: f32 = 560.0;
 /// The cost of a leader line that crosses another subject, and so could be read as pointing at it.
-const PER_CROSSING: f32 = 400.0;
+const PER_CROSSING: f32 = 1_500.0;
 /// The cost of a diagonal position. A label that lines up with its subject is easier to match with it.
 const FOR_DIAGONAL: f32 = 350.0;
 /// The cost of moving a label. A label stays where it is unless another place is clearly better, so it doesn't flicker while the
