@@ -1,4 +1,4 @@
-//! The visitor's changes that are still in effect or have lost work, each with its cost and the way to take it back.
+//! The visitor's changes that are still in effect, have lost work or have cut off nodes, each with its cost and the way to take it back.
 
 mod costs;
 mod faults;
