@@ -141,10 +141,10 @@ pub(super) struct Step {
     /// Stops with an error unless this [condition](reference/labs.md#conditions) holds.
     pub assert: Option<Condition>,
     /// Pairs of object and label. An object is `{"job": 3}`, `"accounting"`, `"storage"`, `"signal"` (the scheduler),
-    /// or, numbered from 0, `{"node": 0}`, `{"slot": [0, 7]}` (a GPU), `{"rack": 0}`, `{"leaf": 0}`, `{"spine": 0}` or
-    /// `{"replica": 0}`. With `hardware`, it can also be `{"part": {"nvswitch": [0, 2]}}` (a node and a number; also
-    /// `nic` and `nvlink`), `{"part": {"leaf": 0}}` (also `spine`) or `{"mig": [0, 3]}`. Nodes, racks, replicas and
-    /// parts must exist.
+    /// or, numbered from 0, `{"node": 0}`, `{"slot": [0, 7]}` (a GPU), `{"rack": 0}`, `{"leaf": 0}`, `{"spine": 0}`,
+    /// `{"replica": 0}` or a `"wire"`, such as `{"wire": {"drop": "login"}}` or `{"wire": {"link": [0, 1]}}`. With
+    /// `hardware`, it can also be `{"part": {"nvswitch": [0, 2]}}` (a node and a number; also `nic` and `nvlink`),
+    /// `{"part": {"leaf": 0}}` (also `spine`) or `{"mig": [0, 3]}`. Nodes, racks, replicas and parts must exist.
     #[serde(default)]
     pub point: Vec<(Thing, Text)>,
     /// A [drawing](reference/labs.md#diagrams) that takes the scene's place.
