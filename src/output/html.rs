@@ -6,8 +6,9 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use serde_json::json;
-use switchyard_panels::html::{PageHtml, take_html};
+use serde::Serialize;
+use serde_json::Value;
+use switchyard_panels::html::{Element, PageHtml, take_html};
 use switchyard_panels::system_text::SystemText;
 
 use crate::output::accessibility::{Mirrored, Mirroring, to_json};
@@ -22,6 +23,23 @@ pub(crate) fn plugin(app: &mut App) {
 fn use_system_fonts(mut context: Single<&mut EguiContext, Added<EguiContext>>, browser: Res<Browser>) {
     let browser = browser.clone();
     context.get_mut().add_plugin(SystemText::new(Box::new(move |image| browser.rasterize(image))));
+}
+
+/// What `web/shell/regions.mjs` receives. It borrows the elements, because copying them to a `Value` took much of a frame.
+#[derive(Serialize)]
+struct PageUpdate<'a> {
+    scale: f32,
+    arrangement: &'a [(&'static str, String)],
+    names: Vec<&'static str>,
+    changed: Vec<BlockUpdate<'a>>,
+}
+
+#[derive(Serialize)]
+struct BlockUpdate<'a> {
+    name: &'static str,
+    key: String,
+    content: &'a Element,
+    region: Value,
 }
 
 /// Sends only the blocks that have changed.
@@ -42,15 +60,13 @@ fn publish(
     if !names.iter().eq(shown.blocks.iter().map(|block| &block.name)) {
         mirrored.refresh();
     }
-    let changed = page.blocks.iter().filter(|block| !shown.blocks.contains(block)).map(|block| {
-        json!({
-            "name": block.name,
-            "key": block.key.to_string(),
-            "content": block.content,
-            "region": to_json(std::slice::from_ref(&block.region))[0],
-        })
+    let changed = page.blocks.iter().filter(|block| !shown.blocks.contains(block)).map(|block| BlockUpdate {
+        name: block.name,
+        key: block.key.to_string(),
+        content: &block.content,
+        region: to_json(std::slice::from_ref(&block.region))[0].take(),
     });
-    let update = json!({ "scale": scale, "arrangement": page.arrangement, "names": names, "changed": Vec::from_iter(changed) });
-    browser.run(Command::ShowText(&update.to_string()));
+    let update = PageUpdate { scale, arrangement: &page.arrangement, names, changed: changed.collect() };
+    browser.run(Command::ShowText(&serde_json::to_string(&update).unwrap_or_default()));
     *shown = page;
 }
