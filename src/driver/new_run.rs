@@ -44,7 +44,7 @@ pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
 /// How a run is started.
 #[derive(Clone, Copy)]
 pub(crate) enum Start {
-    /// From Your files, optionally running it to the end in the full comparison.
+    /// From Your files, optionally running it to the end for the report.
     Files {
         to_end: bool,
         /// Whether it skips a quiet beginning. A script gets the run from its start.

@@ -1,4 +1,4 @@
-//! The ways into Side by side, and the workers behind its strip and its table.
+//! The ways into Side by side, and the workers behind its strip and its report.
 
 use switchyard_controls::intent::{ClusterBuilderIntent, Intent, Tab};
 use switchyard_controls::scenes::side_by_side::{Pair, Side};
@@ -47,7 +47,7 @@ fn a_released_tab_keeps_the_run_and_its_actions() {
 }
 
 #[test]
-fn a_released_link_opens_its_table_and_offers_to_play_its_first_two_policies() {
+fn a_released_link_opens_its_report_and_offers_to_play_its_first_two_policies() {
     let mut app = opened(&format!("{SMALL}&compare=easy,sjf,slurm&compare_limits=exact&tab=compare"));
     app.run_until(|state| state["compare"]["stage"] == "done");
     assert!(app.state()["compare"]["command"].as_str().unwrap().contains("--policies easy,sjf,slurm"));
@@ -59,7 +59,7 @@ fn a_released_link_opens_its_table_and_offers_to_play_its_first_two_policies() {
 }
 
 #[test]
-fn the_table_follows_the_sides() {
+fn the_report_follows_the_sides() {
     let mut app = opened(SMALL);
     app.act([Intent::OpenTab(Tab::Compare)]);
     for names in [["sjf", "easy"], ["sjf", "slurm"]] {

@@ -7,7 +7,6 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::{CompareIntent, FleetChoice, Intent, Tab};
 use switchyard_controls::location::Navigate;
 use switchyard_controls::scenes::side_by_side::{Pair, Side};
@@ -20,7 +19,7 @@ use switchyard_worker::Runner;
 
 pub(crate) use self::surveys::Surveying;
 use crate::app::{AppSystems, InputSource};
-use crate::driver::{Simulation, StartRun};
+use crate::driver::Simulation;
 use crate::features::Routed;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::worker::Worker;
@@ -42,8 +41,6 @@ pub(crate) struct Comparison {
     followed: Option<(u64, u32)>,
     /// Intents for the start of the next frame, by when a link has finished setting up the page.
     to_send: Vec<Intent>,
-    /// The object to select once the requested run starts.
-    to_select: Option<Thing>,
     /// Settings from a link, applied once the tab is synced with the link's run.
     linked: Option<Compared>,
     is_in_lab: bool,
@@ -66,7 +63,6 @@ pub(crate) fn request(world: &mut World, intent: CompareIntent) {
 struct Outputs<'w> {
     browser: Res<'w, Browser>,
     around: Res<'w, CurrentSurroundings>,
-    runs: MessageWriter<'w, StartRun>,
     notices: MessageWriter<'w, Notice>,
     announcements: MessageWriter<'w, Announce>,
 }
@@ -129,15 +125,6 @@ impl Comparison {
             Some(Effect::Save { name, mime, text }) => {
                 out.browser.run(Command::Save { name: &name, mime, bytes: text.as_bytes() });
             }
-            Some(Effect::Open { source, at, job, notice }) => {
-                out.runs.write(StartRun { source, at, paused: true });
-                out.notices.write(Notice(notice));
-                self.to_select = job.map(Thing::Job);
-            }
-            Some(Effect::Watch(intents, job)) => {
-                self.to_send = intents;
-                self.to_select = job.map(Thing::Job);
-            }
             Some(Effect::Announce(words)) => drop(out.announcements.write(Announce(Topic::Answer, words))),
             None => {}
         }
@@ -157,16 +144,9 @@ pub(crate) fn plugin(app: &mut App) {
     );
 }
 
-fn send_intents(
-    mut comparison: ResMut<Comparison>,
-    simulation: Res<Simulation>,
-    mut intents: MessageWriter<IntentMessage>,
-) {
-    let is_under_way = simulation.imports.is_busy() || simulation.as_run().goal.is_some();
+fn send_intents(mut comparison: ResMut<Comparison>, mut intents: MessageWriter<IntentMessage>) {
     if !comparison.to_send.is_empty() {
         intents.write_batch(comparison.to_send.drain(..).map(IntentMessage));
-    } else if comparison.to_select.is_some() && !is_under_way {
-        intents.write(IntentMessage(Intent::Select(comparison.to_select.take())));
     }
 }
 
@@ -232,8 +212,7 @@ fn exported(view: &CompareView) -> Value {
         Some(Stage::Idle { headline, .. }) => json!({ "stage": "idle", "words": headline }),
         Some(Stage::Running { words, .. }) => json!({ "stage": "running", "words": words }),
         Some(Stage::Done(done)) => {
-            let tables: Vec<_> = done.results.tables.iter().map(|table| &table.rows).collect();
-            json!({ "stage": "done", "words": done.results.headline, "command": done.command, "tables": tables })
+            json!({ "stage": "done", "words": done.results.headline, "command": done.command })
         }
     }
 }

@@ -45,7 +45,7 @@ export interface State {
   selected: string | Record<string, number | number[]> | null;
   baseline: { since_micros: number; at_micros: number; swapped: boolean; sentence: string; with: Course; without: Course } | null;
   planner: { stage: 'running' | 'canceled' | 'refused' | 'done'; words: string; question: string; cluster: string; command: string; answer: unknown; preliminary: { runs: number; total_runs: number; words: string } | null } | null;
-  compare: { stage: 'idle' | 'running' | 'done'; words: string; command: string; tables: string[][][] };
+  compare: { stage: 'idle' | 'running' | 'done'; words: string; command: string };
   findings: { stage: 'running' | 'stopped' | 'done'; words?: string; command?: string } | null;
   replay_check: { stage: 'running' | 'stopped' | 'done'; words?: string; fit?: 'good' | 'partial' | 'poor' } | null;
   incident: { number: string; step: string; ready: boolean } | null;

@@ -209,16 +209,6 @@ impl<'a> Comparison<'a> {
         if several { &["mean", "sd", "change", "95 % interval", "b/w/e", "p"] } else { &["value", "change"] }
     }
 
-    /// The column headings of a quantity's table, spelled out for the page.
-    pub fn column_titles(&self) -> &'static [&'static str] {
-        let several = self.design.replicates.len() > 1;
-        if several {
-            &["mean", "SD", "change", "95% interval", "better / worse / equal", "p"]
-        } else {
-            &["value", "change"]
-        }
-    }
-
     /// A caption that explains the table's columns. `first` is the name of the baseline policy.
     pub fn reading(&self, first: &str) -> String {
         let n = self.design.replicates.len();

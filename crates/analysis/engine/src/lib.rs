@@ -9,7 +9,6 @@ pub mod cluster_builder;
 pub mod compare;
 pub mod comparison;
 pub mod cost;
-pub mod difference;
 pub mod digest;
 pub mod executor;
 pub mod file_names;

@@ -73,7 +73,7 @@ pub(crate) struct CompareArgs {
 
 impl CompareArgs {
     const fn keep(&self) -> Keep {
-        Keep { curves: self.html.is_some(), metrics: self.metrics, breakdowns: false, replays: false }
+        Keep { curves: self.html.is_some(), metrics: self.metrics, replays: false }
     }
 
     /// Runs a batch of replays on threads, with a progress bar.

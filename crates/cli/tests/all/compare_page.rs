@@ -1,4 +1,4 @@
-//! Running the command shown in the full comparison reproduces the tab's results.
+//! Running the command shown in the report reproduces the tab's results.
 #![cfg(unix)]
 
 mod findings;
@@ -12,7 +12,6 @@ use std::process::Command;
 use serde_json::Value;
 use switchyard_controls::intent::CompareIntent;
 use switchyard_engine::compare::Subject;
-use switchyard_engine::metric::Metric;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::FleetSpec;
@@ -40,7 +39,7 @@ pub(crate) struct Saved {
 }
 
 impl Saved {
-    /// Runs a comparison in the full comparison. The last of the intents starts the runs.
+    /// Runs the comparison behind the report. The last of the intents starts the runs.
     pub(crate) fn of(test: &str, source: &RunSource, intents: &[CompareIntent]) -> Saved {
         let mut state = CompareState::default();
         state.follow(source, None);
@@ -80,17 +79,6 @@ impl Saved {
     }
 
     fn assert_same_figures(&self) {
-        let printed = self.shell("--html cli.html").split_whitespace().collect::<Vec<_>>().join(" ");
-        let names = self.finished.command.split(' ').skip_while(|word| *word != "--policies").nth(1).unwrap();
-        for table in &self.finished.results.tables[..7] {
-            let rows = table.rows[1..].iter().zip(names.split(','));
-            let rows: String = rows.map(|(row, name)| format!(" {name} {}", row[1..].join(" "))).collect();
-            // The command has its own labels.
-            let metric = Metric::ALL.iter().find(|metric| metric.title() == table.title).unwrap();
-            let label = table.rows[0][0].replace(metric.name(), metric.label());
-            let block = format!("{label}{rows}");
-            assert!(printed.contains(&block), "{block}\n{printed}");
-        }
         let json: Value = serde_json::from_str(&self.shell("--json")).unwrap();
         let (runs, csv) = (json["runs"].as_array().unwrap(), self.read("switchyard-metrics.csv"));
         let lines: Vec<&str> = csv.lines().collect();
@@ -104,6 +92,8 @@ impl Saved {
 
     fn assert_same_report(&self) {
         self.assert_same_figures();
+        self.shell("--html cli.html");
+        assert!(self.finished.results.report == self.read("switchyard-report.html"));
         assert!(self.read("switchyard-report.html") == self.read("cli.html").replace(" --html cli.html", ""));
     }
 }
@@ -130,9 +120,7 @@ fn seeds_and_several_limit_models() {
     let source = RunSource::new(Scenario { workload, ..Scenario::yard(7) }, JobSource::Scenario);
     let intents =
         [CompareIntent::ToggleLimits("exact".into()), CompareIntent::Workloads(5), CompareIntent::Run];
-    let saved = Saved::of("page-seeds", &source, &intents);
-    insta::assert_snapshot!(saved.finished.names[3], @"EASY backfill · limits exact");
-    saved.assert_same_report();
+    Saved::of("page-seeds", &source, &intents).assert_same_report();
 }
 
 #[test]

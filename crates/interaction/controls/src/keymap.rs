@@ -70,7 +70,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('5'), Intent::OpenTab(Tab::ROW[4]), Tab::ROW[4].name()),
     row(Key::Char('6'), Intent::OpenTab(Tab::ROW[5]), Tab::ROW[5].name()),
     row(Key::Char('7'), Intent::OpenTab(Tab::Invariants), "Invariants"),
-    row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Full comparison"),
+    row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Report"),
     row(Key::Char('9'), Intent::OpenScene(Scene::Forecast), "When will my job start?"),
     row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "What really breaks"),
     row(Key::Char('d'), Intent::ToggleDock, "Open or close Details"),

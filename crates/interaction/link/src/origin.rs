@@ -133,7 +133,7 @@ pub struct Origin {
     pub lease_secs: Option<u64>,
     /// `Some(None)` removes the price that the base has.
     pub price: Option<Option<Price>>,
-    /// The start time of a run opened from the full comparison. `limits` is its time limit model.
+    /// The start time of a run that skips its beginning. `limits` is its time limit model.
     pub from: Option<SimTime>,
     pub limits: Option<LimitModel>,
     /// The names that are replaced when the link is written.

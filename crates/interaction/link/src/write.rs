@@ -5,7 +5,7 @@
 //! - **`event`:** The count of events and interventions, if paused between two in the same microsecond.
 //! - **`path`:** Lab moves: `n` next, `a1` answer, `b0` button, `s0.2` setting and option, `x{"script":"…"}` script for
 //!   a challenge, `t90` wait until, `e` end of step, `r` restart, or an intervention.
-//! - **`from`, `from_limits`:** The start time and limit model of a run opened from the results of Run all jobs.
+//! - **`from`, `from_limits`:** The start time and limit model of a run that skips its beginning, such as one opened from the replay check.
 //! - **`compare_yard`:** 1 if only the comparison uses the built-in workload.
 //! - **`check`:** 1 opens the replay check. With `what_if`, it opens What if.
 //! - **`forecast_changes`:** The forecast's what-if, as JSON such as `[["drain","gpu[01-04]"]]`.

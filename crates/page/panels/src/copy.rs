@@ -2,7 +2,6 @@
 
 use egui::{Rect, Ui};
 use switchyard_actions::words::span;
-use switchyard_view::compare::Stage;
 use switchyard_view::jobs::JobsView;
 use switchyard_view::raft::LogTable;
 
@@ -60,11 +59,6 @@ fn tables<'a>(page: &'a PageView, view: &'a TabView) -> Option<Box<dyn Fn() -> T
             table(row!["Use", "GPU-hours", "Cost", "Share"], &view.rows, |row| {
                 row![row.label, row.gpu_hours, row.cost, row.share]
             })
-        }),
-        TabView::Compare(view) if let Some(Stage::Done(finished)) = &view.stage => Box::new(|| {
-            let tables =
-                finished.results.tables.iter().map(|one| table(row![one.title], &one.rows, Clone::clone));
-            tables.collect::<Vec<_>>().join(&Vec::new())
         }),
         _ => return None,
     })

@@ -21,7 +21,7 @@ fn chosen(ui: &Ui) -> usize {
     ui.data(|data| data.get_temp(Id::new("metric"))).unwrap_or(ChartsView::WAIT)
 }
 
-/// The view that the tab opens with. With two sides, that is the table that compares them.
+/// The view that the tab opens with. With two sides, that is the report that compares them.
 pub(crate) fn first_view(page: &PageView) -> Tab {
     if page.scene.lead.as_ref().is_some_and(|lead| lead.pair.is_some()) { Tab::Compare } else { Tab::Charts }
 }

@@ -45,7 +45,7 @@ pub enum TabView {
     Events(EventsView),
     /// The invariants and their violations.
     Invariants(InvariantsView),
-    /// The full comparison of policies.
+    /// The report on several policies.
     Compare(Arc<CompareView>),
     /// The inspector of a selection that has no row in the job list.
     Selected(Option<InspectorView>),

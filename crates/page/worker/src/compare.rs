@@ -1,24 +1,25 @@
-//! The worker's side of the full comparison: it executes the engine's comparison, and writes its files on demand.
+//! The worker's side of the report: it executes the engine's comparison, and writes its files on demand.
 
 use switchyard_controls::intent::Download;
-use switchyard_engine::compare::{Compare, Keep, Outcome, Plan, Runs, Subject};
+use switchyard_engine::compare::{Compare, Keep, Plan, Runs, Subject};
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::executor::Task;
+use switchyard_engine::recorded::Fit;
+use switchyard_engine::trial::Trial;
 use switchyard_inputs::input_file::with_base_names;
 use switchyard_inputs::{Error, Session, refuse};
 use switchyard_model::Names;
 use switchyard_report::{chart, csv, report};
-use switchyard_scheduler::metrics::Series;
 use switchyard_sim::WorkloadSource;
 use switchyard_workload::{WriteFormat, write};
 
-use switchyard_view::compare::{Reply, Request, Results, command, sentences};
+use switchyard_view::compare::{Reply, Request, Results, command, titles};
 
 /// Answers the requests about one plan.
 pub struct Runner {
     subject: Subject,
-    /// The comparison that is under way, with the outcomes of its replays so far.
-    started: Option<(Compare, Vec<Outcome>)>,
+    /// The comparison that is under way, with the results of its replays so far.
+    started: Option<(Compare, Vec<Trial>)>,
     finished: Option<(Plan, Compare, Runs)>,
 }
 
@@ -35,7 +36,7 @@ impl Runner {
                 None => (self.subject.compare(plan)?, Vec::new()),
             };
             let limit = matches!(request, Request::Step(_)).then_some(done.len() + 1);
-            match run(&compare, plan, &mut done, limit, progress) {
+            match run(&compare, &mut done, limit, progress) {
                 Err(Error::Interrupted) => {
                     self.started = Some((compare, done));
                     return Ok(Reply::Unfinished(plan.clone()));
@@ -45,11 +46,11 @@ impl Runner {
         }
         let Some((plan, compare, runs)) = &mut self.finished else { return refuse!("nothing has run yet") };
         Ok(match *request {
-            Request::Run(_) | Request::Step(_) => Reply::Done(Box::new(Results::of(plan, compare, runs))),
+            Request::Run(_) | Request::Step(_) => Reply::Done(results(&self.subject, plan, runs)),
             Request::Reprice(price) => {
                 self.subject.set_price(price);
                 runs.trials.iter_mut().flatten().for_each(|trial| trial.set_price(price));
-                Reply::Repriced(Box::new(Results::of(plan, compare, runs)))
+                Reply::Repriced(results(&self.subject, plan, runs))
             }
             Request::Save(download) => {
                 let text = file(download, &self.subject, plan, compare, runs);
@@ -62,45 +63,51 @@ impl Runner {
 /// Reuses the replays that are `done`, and is interrupted once there are `limit` of them.
 fn run(
     compare: &Compare,
-    plan: &Plan,
-    done: &mut Vec<Outcome>,
+    done: &mut Vec<Trial>,
     limit: Option<usize>,
     progress: &mut dyn FnMut(usize),
 ) -> Result<Runs, Error> {
     let mut end = 0;
-    let mut execute = |count: usize, task: Task<'_, Outcome>| {
+    let mut execute = |count: usize, task: Task<'_, Trial>| {
         let first = end;
         end += count;
         while done.len() < end {
             if limit == Some(done.len()) {
                 return Err(Error::Interrupted);
             }
-            let mut outcome = task(done.len() - first)?;
-            // The tab doesn't show these, and a worker has little memory.
-            if let Some(curves) = &mut outcome.0.curves {
-                (curves.memory, curves.nodes) = (Series::default(), Series::default());
-            }
-            done.push(outcome);
+            done.push(task(done.len() - first)?);
             progress(done.len());
         }
         Ok(done[first..end].to_vec())
     };
-    let mut runs = compare.run(
-        Keep { curves: true, breakdowns: true, ..Keep::default() },
+    compare.run(
+        Keep { curves: true, replays: true, ..Keep::default() },
         &mut execute,
         &mut Session::default(),
-    )?;
-    // The page's sentences use the policies' titles, and name no flags.
-    for ((trials, breakdowns), title) in
-        runs.trials.iter_mut().zip(&mut runs.breakdowns).zip(sentences::titles(plan))
-    {
-        for (trial, breakdown) in trials.iter_mut().zip(breakdowns) {
-            breakdown.schedule.policy = title.as_str().into();
-            trial.never =
-                breakdown.schedule.never_started.first().map(|(job, reason)| format!("job {job}: {reason}"));
-        }
-    }
-    Ok(runs)
+    )
+}
+
+fn comparison(runs: &Runs) -> Comparison<'_> {
+    Comparison { recorded: runs.recorded.as_ref(), ..Comparison::new(&runs.design, &runs.trials) }
+}
+
+fn results(subject: &Subject, plan: &Plan, runs: &Runs) -> Results {
+    let comparison = comparison(runs);
+    // The warning about a poor fit has the recorded wait in it already.
+    let recorded = comparison.recorded.filter(|check| check.rating() != Some(Fit::Poor)).map(|check| {
+        check.rated(|wait, fit| format!("The recorded mean wait is {wait}, which is a {fit} fit."))
+    });
+    let sentences = [
+        comparison.poor_fit(),
+        comparison.sentences(&titles(plan)),
+        Vec::from_iter(recorded),
+        comparison.unmodeled_settings(),
+    ];
+    // The files of a dropped folder have it in their names.
+    let paths: Vec<String> = subject.source().files().map(|file| file.name.to_string()).collect();
+    let command = with_base_names(&command::line(subject, plan), &paths);
+    let report = report::page(&comparison, &report::Source { command, paths });
+    Results { headline: sentences.concat().join(" "), report }
 }
 
 fn file(
@@ -110,16 +117,10 @@ fn file(
     compare: &Compare,
     runs: &Runs,
 ) -> Result<String, Box<dyn std::error::Error>> {
-    let comparison =
-        Comparison { recorded: runs.recorded.as_ref(), ..Comparison::new(&runs.design, &runs.trials) };
+    let comparison = comparison(runs);
     let (run, source, mut bytes) = (&compare.experiment.run, subject.source(), Vec::new());
     Ok(match download {
-        Download::Report => {
-            // The files of a dropped folder have it in their names.
-            let paths: Vec<String> = subject.source().files().map(|file| file.name.to_string()).collect();
-            let command = with_base_names(&command::line(subject, plan), &paths);
-            report::page(&comparison, &report::Source { command, paths })
-        }
+        Download::Report => results(subject, plan, runs).report,
         Download::Charts => {
             chart::sheet(&chart::overlaid(&comparison), &comparison.names().collect::<Vec<_>>(), 1_200)
         }
@@ -129,9 +130,9 @@ fn file(
             source.request_files().into_iter().nth(index).ok_or("there is no such file")?.1
         }
         Download::Starts(variant) => {
-            let first =
-                runs.breakdowns.get(variant).and_then(|all| all.first()).ok_or("that policy was not run")?;
-            csv::starts(&mut bytes, first.origin, &first.schedule, &Names::default())?;
+            let first = runs.trials.get(variant).and_then(|trials| trials.first()?.replay.as_deref());
+            let (workload, replayed) = first.ok_or("that policy was not run")?;
+            csv::starts(&mut bytes, workload.origin, &replayed.run, &Names::default())?;
             String::from_utf8(bytes)?
         }
         Download::Jobs if matches!(source.scenario.workload, WorkloadSource::Trace { .. }) => {

@@ -120,7 +120,7 @@ pub(crate) struct ComparedRuns {
 
 impl ComparedRuns {
     /// Curves can take almost as long as the replay, so they are left until something is drawn.
-    pub(crate) const KEEP: Keep = Keep { curves: false, metrics: false, breakdowns: false, replays: true };
+    pub(crate) const KEEP: Keep = Keep { curves: false, metrics: false, replays: true };
 
     fn trials_with_curves(&self) -> &[Vec<Trial>] {
         self.with_curves.get_or_init(|| {

@@ -13,22 +13,18 @@ pub use plan::{Compared, Plan};
 pub use subject::Subject;
 use switchyard_format::counted;
 use switchyard_inputs::{Error, Session, refuse};
-use switchyard_model::{CollectTree, SimTime};
-use switchyard_scheduler::metrics::CutOff;
-use switchyard_scheduler::{Policy, Run};
+use switchyard_scheduler::Policy;
 use switchyard_settings::{Unused, Variant};
-use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::PodTrace;
 pub use variants::{check_at_least_two, variants, with_custom_copies};
 
 use crate::comparison::Design;
 use crate::executor::Executor;
 use crate::recorded::{Calibration, Check, Waits};
-use crate::replay::{Replayed, has_teams, reservations_caveat};
+use crate::replay::{has_teams, reservations_caveat};
 use crate::replicate::Replicate;
 use crate::resolve::{Inputs, check_config_is_used};
 use crate::trial::Trial;
-use crate::waits::{GroupWaits, JobSize};
 use crate::{ResolvedRun, RunRequest, notes, unused};
 
 /// A comparison that is ready to run. The first policy is the baseline.
@@ -45,34 +41,15 @@ pub struct Keep {
     pub curves: bool,
     /// Whether to keep the detailed metrics.
     pub metrics: bool,
-    pub breakdowns: bool,
-    /// Whether to keep the whole [replay](Trial::replay) of the first workload, unless `breakdowns` is set.
+    /// Whether to keep the whole [replay](Trial::replay) of the first workload.
     pub replays: bool,
 }
-
-/// Which jobs waited or were cut off in one replay.
-#[derive(Clone)]
-pub struct Breakdown {
-    pub accounts: GroupWaits<Arc<str>>,
-    pub users: GroupWaits<Arc<str>>,
-    pub sizes: GroupWaits<JobSize>,
-    pub cut_off: CutOff,
-    /// The replay's schedule. Only the first workload keeps its spans.
-    pub schedule: Run,
-    /// The time on the trace's own clock at which the schedule begins.
-    pub origin: SimTime,
-}
-
-/// The result of one task.
-pub type Outcome = (Trial, Option<Breakdown>);
 
 /// The results of a comparison.
 pub struct Runs {
     pub design: Design,
     /// Indexed by policy, then by workload.
     pub trials: Vec<Vec<Trial>>,
-    /// The breakdowns, if requested, indexed by policy and then by workload.
-    pub breakdowns: Vec<Vec<Breakdown>>,
     /// How the replays compare with the trace's recorded waits, if it has any.
     pub recorded: Option<Check>,
     /// The outages and holds that every replay got.
@@ -110,7 +87,7 @@ impl Compare {
     pub fn run(
         &self,
         keep: Keep,
-        execute: Executor<'_, Outcome>,
+        execute: Executor<'_, Trial>,
         session: &mut Session,
     ) -> Result<Runs, Error> {
         let Experiment { run, replicates, .. } = &self.experiment;
@@ -160,7 +137,7 @@ impl Compare {
         replicates: &[Replicate],
         calibration: &Calibration,
         keep: Keep,
-        execute: Executor<'_, Outcome>,
+        execute: Executor<'_, Trial>,
     ) -> Result<Runs, Error> {
         let experiment = &self.experiment;
         let task = |task: usize| {
@@ -176,26 +153,15 @@ impl Compare {
             };
             let mut trial = experiment.measure(&result, wanted);
             trial.script_notes.retain(|_| workload == 0);
-            if keep.breakdowns {
-                return Ok((trial, Some(Breakdown::of(&result.0, result.1, workload == 0))));
-            }
             trial.replay = (keep.replays && workload == 0).then(|| Arc::new(result));
-            Ok((trial, None))
+            Ok(trial)
         };
-        let outcomes = execute(self.variants.len() * replicates.len(), &task)?;
-        let (mut trials, mut breakdowns): (Vec<_>, Vec<_>) =
-            self.variants.iter().map(|_| (Vec::new(), Vec::new())).unzip();
-        for (variant, (trial, breakdown)) in (0..self.variants.len()).cycle().zip(outcomes) {
+        let all = execute(self.variants.len() * replicates.len(), &task)?;
+        let mut trials = vec![Vec::new(); self.variants.len()];
+        for (variant, trial) in (0..self.variants.len()).cycle().zip(all) {
             trials[variant].push(trial);
-            breakdowns[variant].extend(breakdown);
         }
-        Ok(Runs {
-            design: self.design(),
-            trials,
-            breakdowns,
-            recorded: None,
-            calibration: calibration.clone(),
-        })
+        Ok(Runs { design: self.design(), trials, recorded: None, calibration: calibration.clone() })
     }
 
     fn design(&self) -> Design {
@@ -213,20 +179,6 @@ impl Compare {
             limits: run.request.spec.limits.unwrap_or_default(),
             overrun: run.request.input.overrun.name(),
             slowdown: *slowdown,
-        }
-    }
-}
-
-impl Breakdown {
-    fn of(Workload { jobs, origin, .. }: &Workload, replayed: Replayed, keeps_spans: bool) -> Breakdown {
-        let waits = Waits::of(&replayed).jobs.into_iter().collect_tree();
-        Breakdown {
-            accounts: GroupWaits::of(jobs, &waits, |job| Arc::clone(&job.account)),
-            users: GroupWaits::of(jobs, &waits, |job| Arc::clone(&job.user)),
-            sizes: GroupWaits::of(jobs, &waits, JobSize::of),
-            origin: *origin,
-            cut_off: replayed.ledger.cut_off,
-            schedule: if keeps_spans { replayed.run } else { Run { spans: Vec::new(), ..replayed.run } },
         }
     }
 }

@@ -158,7 +158,7 @@ impl Plan {
     }
 }
 
-/// What a link says about the full comparison in Metrics.
+/// What a link says about the report in Metrics.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compared {
     pub plan: Plan,

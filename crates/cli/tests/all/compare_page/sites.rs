@@ -1,4 +1,4 @@
-//! Tests that imported files run as they do in `replay`: in the scene, after a late start, in the full comparison
+//! Tests that imported files run as they do in `replay`: in the scene, after a late start, in the report
 //! and when exported.
 
 use std::fs;

@@ -1,4 +1,4 @@
-//! The command, the library and the page's full comparison give equal results, for every setting.
+//! The command, the library and the page's report give equal results, for every setting.
 #![cfg(unix)]
 
 use switchyard::Simulation;

@@ -165,7 +165,7 @@ impl Tab {
             Tab::Events => "Events",
             Tab::Invariants => "Invariants",
             Tab::Automation => "What really breaks",
-            Tab::Compare => "Full comparison",
+            Tab::Compare => "Report",
             Tab::Now => "Forecast",
             Tab::Script => "Script",
             Tab::Inference => "Inference",

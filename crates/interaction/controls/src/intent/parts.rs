@@ -1,10 +1,9 @@
-//! The arguments of intents that concern one part of the page: a lab, the full comparison, a dialog.
+//! The arguments of intents that concern one part of the page: a lab, the report, a dialog.
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_forecast::Change;
-use switchyard_model::JobId;
 
 /// What a presenter may ask for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -149,12 +148,6 @@ pub enum CompareIntent {
     /// Run only the scene's policy, on all jobs.
     ToEnd,
     Cancel,
-    /// Show the first workload in the scene at a given time, optionally with a job selected.
-    Open {
-        variant: usize,
-        micros: u64,
-        job: Option<JobId>,
-    },
     Save(Download),
     /// Copy the command that gives the numbers in the strip of Side by side.
     CopyCommand,

@@ -1,6 +1,6 @@
-//! The row of choices and buttons above the results.
+//! The row of choices and buttons above the report.
 
-use egui::{Response, Ui, WidgetInfo, WidgetType};
+use egui::{Id, Response, Ui, WidgetInfo, WidgetType};
 use switchyard_controls::intent::{CompareIntent, Intent};
 use switchyard_view::compare::{CompareView, Menu, Stage};
 
@@ -8,7 +8,7 @@ use crate::access::Accessible;
 use crate::control::{Control, Look};
 use crate::outbox::Outbox;
 use crate::painted_menu::{self, menu_choice};
-use crate::widgets::{intent_button, small};
+use crate::widgets::{copy_button, intent_button, small};
 
 pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
     ui.horizontal_wrapped(|ui| {
@@ -25,6 +25,8 @@ pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
         }
         if let Some(Stage::Done(finished)) = &view.stage {
             menu_ui(ui, &finished.save, out);
+            copy_button(ui, Id::new("command copied"), "Copy command", &finished.command)
+                .explained("Copy a command that gives the same results in a shell");
         }
         if let Some(watch) = &view.watch
             && Control::new("Watch side by side", Look::Raised).size(14.0).add(ui).clicked()
@@ -54,7 +56,7 @@ fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
 }
 
 /// A button with an arrow, and the menu that it opens.
-pub(super) fn dropdown(ui: &mut Ui, label: &str, items: impl FnOnce(&mut Ui) -> Vec<Response>) {
+fn dropdown(ui: &mut Ui, label: &str, items: impl FnOnce(&mut Ui) -> Vec<Response>) {
     let button = Control::new(label, Look::Raised).size(14.0).with_menu().add(ui);
     button.widget_info(|| WidgetInfo::labeled(WidgetType::ComboBox, true, label));
     painted_menu::menu(ui, &button, items);

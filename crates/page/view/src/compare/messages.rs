@@ -1,11 +1,17 @@
-//! What the page asks the worker of the full comparison, and what it gets back.
+//! What the page asks the worker of the report, and what it gets back.
 
 use serde::{Deserialize, Serialize};
 use switchyard_controls::intent::Download;
 use switchyard_engine::compare::Plan;
 use switchyard_model::Price;
 
-use super::Results;
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Results {
+    /// The finding and its caveats, for screen readers and scripts.
+    pub headline: String,
+    /// The whole report, as an HTML document.
+    pub report: String,
+}
 
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Request {
@@ -21,7 +27,7 @@ pub enum Request {
 pub enum Reply {
     /// The plan needs another step.
     Unfinished(Plan),
-    Done(Box<Results>),
-    Repriced(Box<Results>),
+    Done(Results),
+    Repriced(Results),
     File(Download, String),
 }

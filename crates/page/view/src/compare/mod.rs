@@ -1,23 +1,20 @@
-//! The full comparison in Metrics, which has the numbers of `switchyard compare`.
+//! The report in Metrics, which is the one that `switchyard compare --html` writes.
 //!
 //! [`CompareState`] lives in the page and the replays run in a web worker; [`Request`] and [`Reply`] go between them.
 
 pub mod command;
-
 mod messages;
-mod results;
-
-pub mod sentences;
 mod setup;
 mod state;
+mod titles;
 
 use std::sync::Arc;
 
 pub use command::needs_files;
-pub use messages::{Reply, Request};
-pub use results::{Decision, Plot, Results, Table};
+pub use messages::{Reply, Request, Results};
 pub use state::{CompareState, Effect};
 use switchyard_controls::intent::{CompareIntent, Intent};
+pub use titles::titles;
 
 #[derive(Debug, Default)]
 pub struct CompareView {
@@ -28,7 +25,7 @@ pub struct CompareView {
     pub can_run: bool,
     /// The intent that opens Side by side on these jobs.
     pub watch: Option<Intent>,
-    /// What a side has that the table leaves out.
+    /// What a side has that the report leaves out.
     pub omission: Option<&'static str>,
 }
 
@@ -42,12 +39,10 @@ pub enum Stage {
 #[derive(Debug)]
 pub struct Finished {
     pub results: Arc<Results>,
-    /// The variants' names.
-    pub names: Vec<String>,
     pub save: Menu,
     /// The equivalent command line.
     pub command: String,
-    pub remarks: Vec<String>,
+    pub remark: Option<&'static str>,
 }
 
 #[derive(Debug)]

@@ -6,7 +6,7 @@ use switchyard_engine::compare::plan::MOST_WORKLOADS;
 use switchyard_engine::compare::{Plan, Subject};
 use switchyard_scheduler::Policy;
 
-use super::sentences::title_of;
+use super::titles::title_of;
 use super::{Menu, MenuItem};
 
 /// The available options and the current choices.

@@ -1,27 +1,26 @@
-//! The state of the full comparison: the choices, the worker's progress and intent handling.
+//! The state of the report: the choices, the worker's progress and intent handling.
 
 use std::sync::Arc;
 
 use switchyard_actions::words::{counted, grouped};
 use switchyard_controls::findings;
 use switchyard_controls::intent::{CompareIntent, Download, Intent};
-use switchyard_controls::scenes::side_by_side::{LEFT, OTHER_WORKLOADS, Pair, RIGHT, Side};
+use switchyard_controls::scenes::side_by_side::{OTHER_WORKLOADS, Pair, Side};
 use switchyard_engine::compare::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
 use switchyard_engine::compare::{Compared, Plan, Subject};
-use switchyard_engine::run_source::{CalibrationChoice, RunSource};
+use switchyard_engine::run_source::RunSource;
 use switchyard_engine::source_request::{FLEET_FILE, JOBS_FILE};
-use switchyard_model::{JobId, Price, SimTime};
+use switchyard_model::Price;
 use switchyard_workload::LimitModel;
 
 use super::setup::Setup;
-use super::{CompareView, Finished, Menu, MenuItem, Reply, Results, Stage, command, sentences};
+use super::{CompareView, Finished, Menu, MenuItem, Reply, Results, Stage, command, titles};
 
 /// A side effect for the app to perform.
 #[derive(Debug)]
 pub enum Effect {
     /// Start a new worker and ask it for all runs of the plan.
     Start(RunSource, Plan),
-
     /// Ask the worker for a file.
     Fetch(Download),
     /// Tell the worker the new price.
@@ -31,15 +30,6 @@ pub enum Effect {
         mime: &'static str,
         text: String,
     },
-    /// Show this run in the scene, paused.
-    Open {
-        source: RunSource,
-        at: SimTime,
-        job: Option<JobId>,
-        notice: String,
-    },
-    /// Send these intents to Side by side, and select the job once they have taken effect.
-    Watch(Vec<Intent>, Option<JobId>),
     Announce(String),
 }
 
@@ -91,7 +81,7 @@ impl CompareState {
         }
     }
 
-    /// Makes the table compare the policies of the two sides, unless others have been chosen. Call `follow` first.
+    /// Makes the report compare the policies of the two sides, unless others have been chosen. Call `follow` first.
     pub fn follow_pair(&mut self, pair: Option<&Pair>, source: &RunSource, jobs: usize) {
         self.sides = pair.map(|pair| pair.sides.clone());
         let Some(pair) = pair.filter(|_| !self.setup.is_custom) else { return };
@@ -107,21 +97,20 @@ impl CompareState {
         }
     }
 
-    /// Whether the table should fill itself in as soon as it is shown.
+    /// Whether the report should fill itself in as soon as it is shown.
     pub const fn awaits_first_run(&self) -> bool {
         self.sides.is_some() && !self.setup.is_custom && matches!(self.phase, Phase::Idle)
     }
 
-    /// Opens Side by side with the table's first two variants, or with the usual pair if it can't play those.
+    /// Opens Side by side with the report's first two variants, or with the usual pair if it can't play those.
     fn watch(&self) -> Option<Intent> {
         (self.sides.is_none() && self.setup.is_on_scene()).then(|| {
-            let sides = self.playable(&self.setup.plan, 1);
+            let sides = self.playable(&self.setup.plan);
             Pair::play(&sides.unwrap_or_else(|| Pair::usual_sides(self.setup.subject.source())))
         })
     }
 
-    /// The baseline next to another variant.
-    fn playable(&self, plan: &Plan, variant: usize) -> Option<[Side; 2]> {
+    fn playable(&self, plan: &Plan) -> Option<[Side; 2]> {
         let subject = Some(&self.setup.subject)
             .filter(|subject| self.setup.is_on_scene() && !subject.replays_dump(plan))?;
         let side = |index: usize| {
@@ -135,7 +124,7 @@ impl CompareState {
             };
             Some(if limits == LimitModel::AsGiven { side } else { side.with("limits", &limits.to_string()) })
         };
-        Some([side(0)?, side(variant)?])
+        Some([side(0)?, side(1)?])
     }
 
     /// The scene's price may have changed. Results that are there or on their way follow it.
@@ -217,44 +206,14 @@ impl CompareState {
             ))),
             (CompareIntent::Save(download), Phase::Done { plan, .. }) => {
                 let offered = *download == Download::Fleet && !subject.source().is_snapshot()
-                    || downloads(subject, plan, "").iter().any(|item| item.intent == *intent);
+                    || downloads(subject, plan).iter().any(|item| item.intent == *intent);
                 Some(
                     offered
                         .then_some(Effect::Fetch(*download))
                         .ok_or("That file is not available for these results.")?,
                 )
             }
-            (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results })
-                if let Some(playing) = &self.sides
-                    && let Some(sides) =
-                        self.playable(plan, variant.max(1)).or_else(|| self.playable(plan, variant)) =>
-            {
-                let is_playing = sides == *playing || !self.setup.is_custom && !self.has_changed_side();
-                let mut intents = Vec::from_iter((!is_playing).then(|| Pair::play(&sides)));
-                intents.extend([
-                    Pair::play_workload(0),
-                    Pair::choose_main_side(if variant == 0 { LEFT } else { RIGHT }),
-                    Intent::Pause,
-                    Intent::GoTo {
-                        secs: SimTime::from_micros(micros.min(results.until_micros)).as_secs_f64(),
-                    },
-                ]);
-                Some(Effect::Watch(intents, job))
-            }
-            (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results }) => {
-                let found = plan.variants().into_iter().zip(sentences::titles(plan)).nth(variant);
-                let ((policy, limits), name) = found.ok_or("That policy was not part of the comparison.")?;
-                let rules = subject.policy(policy).map_err(|error| error.to_string())?;
-                if subject.replays_dump(plan) || rules.discipline.with_whole_jobs().is_per_pod() {
-                    return Err("The scene can't show a first-fit baseline, or a dump that is replayed from its first pod.".to_owned());
-                }
-                let at = SimTime::from_micros(micros.min(results.until_micros));
-                let notice = sentences::opened(&name, &rules, at);
-                let calibration = results.is_calibrated.then(CalibrationChoice::default);
-                let source = subject.opened_at(policy, limits, at).calibrated(calibration);
-                Some(Effect::Open { source, at, job, notice })
-            }
-            (CompareIntent::Save(_) | CompareIntent::Open { .. }, _) => {
+            (CompareIntent::Save(_), _) => {
                 return Err("There are no results yet. Run a comparison first.".to_owned());
             }
             _ => self.change(|setup| setup.choose(intent)).map(|()| None)?,
@@ -314,7 +273,7 @@ impl CompareState {
             }
             Phase::Stopped(why) => Stage::Idle { headline: why.clone(), about: about() },
             Phase::Running { plan, done } => {
-                let name = sentences::titles(plan).into_iter().cycle().nth(*done).unwrap_or_default();
+                let name = titles(plan).into_iter().cycle().nth(*done).unwrap_or_default();
                 let total = most_replays(subject, plan);
                 Stage::Running {
                     share: *done as f32 / total as f32,
@@ -323,16 +282,15 @@ impl CompareState {
             }
             Phase::Done { plan, results } => Stage::Done(Finished {
                 results: Arc::clone(results),
-                names: sentences::titles(plan),
                 save: Menu {
                     name: "Save",
                     label: "Save results".to_owned(),
                     about: "The files are created in your browser. Nothing is uploaded.",
                     multiple: false,
-                    items: downloads(subject, plan, &results.workload),
+                    items: downloads(subject, plan),
                 },
                 command: command::line(subject, plan),
-                remarks: command::remark(subject, plan).map(str::to_owned).into_iter().collect(),
+                remark: command::remark(subject, plan),
             }),
         };
         CompareView {
@@ -345,7 +303,7 @@ impl CompareState {
             },
             watch: self.watch(),
             omission: self.has_changed_side().then_some(
-                "This table compares policies only. It leaves out a side's script or what-if change.",
+                "This report compares policies only. It leaves out a side's script or what-if change.",
             ),
         }
     }
@@ -359,22 +317,22 @@ fn most_replays(subject: &Subject, plan: &Plan) -> usize {
 
 fn about() -> String {
     format!(
-        "Each policy schedules the same jobs in the background. You'll see their wait times side by side, \
-         and the first decision where they differ.\n\nThe page supports up to {MOST_VARIANTS} \
+        "Each policy schedules the same jobs in the background. You get a report with every metric, which \
+         you can save and forward.\n\nThe page supports up to {MOST_VARIANTS} \
          combinations of policy and time limits, {MOST_WORKLOADS} seeds or parts, and {} jobs per \
          workload across all combinations. Use the command line for more.",
         grouped(MOST_JOBS as u64)
     )
 }
 
-fn downloads(subject: &Subject, plan: &Plan, workload: &str) -> Vec<MenuItem> {
+fn downloads(subject: &Subject, plan: &Plan) -> Vec<MenuItem> {
     let item = |words: &str, download| MenuItem::new(words, "", false, CompareIntent::Save(download));
-    let mut items = Vec::new();
-    items.extend((plan.runs() > 1).then(|| item("Report (HTML)", Download::Report)));
+    let first = if plan.workloads > 1 { ", first workload" } else { "" };
+    let mut items = vec![item("Report (HTML)", Download::Report)];
     items.push(item("Charts (SVG)", Download::Charts));
     items.push(item("Metrics for each run (CSV)", Download::Metrics));
-    for (variant, name) in sentences::titles(plan).iter().enumerate() {
-        items.push(item(&format!("Start times with {name}, {workload} (CSV)"), Download::Starts(variant)));
+    for (variant, name) in titles(plan).iter().enumerate() {
+        items.push(item(&format!("Start times with {name}{first} (CSV)"), Download::Starts(variant)));
     }
     items.extend(subject.is_listed().then(|| item("Jobs for the command line (JSON)", Download::Jobs)));
     for (index, (name, _)) in subject.source().request_files().iter().enumerate() {
