@@ -10,7 +10,6 @@ use crate::recorded::{Check, Scope};
 use crate::teams::TeamResult;
 use crate::trial::{QueueNotes, Trial};
 use crate::verdict::{IgnoredLimit, Terms};
-use crate::what_if::Measures;
 
 const WITHHELD: &str = "(details omitted, because they may contain a name from the input files)";
 
@@ -84,18 +83,6 @@ impl Anonymizer {
             queue_notes: self.queue_notes(&trial.queue_notes),
             script_notes: self.script_notes(&trial.script_notes),
             ..trial.clone()
-        }
-    }
-
-    pub(crate) fn measures(&self, run: &Measures) -> Measures {
-        Measures {
-            why_never: run.why_never.as_deref().map(|reason| self.free_text(reason)),
-            stopped: run.stopped.as_deref().map(|reason| self.text(reason)),
-            terms: self.terms(&run.terms),
-            teams: self.teams(&run.teams),
-            queue_notes: self.queue_notes(&run.queue_notes),
-            script_notes: self.script_notes(&run.script_notes),
-            ..run.clone()
         }
     }
 

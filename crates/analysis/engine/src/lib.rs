@@ -34,6 +34,7 @@ pub mod replicate;
 mod request;
 pub mod resolve;
 pub mod run_source;
+pub mod runner;
 pub mod scenario;
 pub mod scenario_file;
 mod service_edits;

@@ -13,7 +13,7 @@ use crate::pods::{PodSchedule, PodSpan, as_jobs, next_tick};
 const MIN_SMALL_WAIT_SECS: f64 = 30.0;
 
 /// The values behind the [metrics](crate::metric::Metric) of packing and starvation.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Packing {
     pub(crate) fragmentation_a: f64,
     pub(crate) fragmentation_b: f64,

@@ -433,6 +433,8 @@ impl Replayed {
             takes_turns: self.takes_turns,
             terms: self.terms.clone(),
             capacity_hours: self.ledger.capacity.as_hours_f64(),
+            allocated_hours: self.ledger.allocated().as_hours_f64(),
+            timed_out: self.ledger.jobs.timed_out,
             down_hours: self.ledger.down.as_hours_f64(),
             down_share: self.ledger.down.share_of(self.ledger.capacity),
             fragmentation: attempts::fragmentation(self.occupancy(), &self.fleet),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use switchyard_scheduler::Run;
 
 /// The jobs of one group under one policy.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub struct Tally {
     pub jobs: u64,
     started: u64,

@@ -25,7 +25,7 @@ pub struct DomainSpan {
 }
 
 /// How widely a job is spread: the smallest part of the cluster that contains all of it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
 pub enum Tier {
     /// One NVSwitch domain.
     Domain,

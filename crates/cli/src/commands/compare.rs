@@ -9,6 +9,7 @@ use switchyard_engine::compare::{self, Compare, Keep};
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::executor::Task;
 use switchyard_engine::resolve::Files;
+use switchyard_engine::trial::Trial;
 use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
 use switchyard_inputs::{Error, pool};
 use switchyard_report::{brief, report};
@@ -77,7 +78,7 @@ impl CompareArgs {
     }
 
     /// Runs a batch of replays on threads, with a progress bar.
-    fn execute<T: Send>(&self, count: usize, task: Task<'_, T>) -> Result<Vec<T>, Error> {
+    fn execute(&self, count: usize, task: Task<'_>) -> Result<Vec<Trial>, Error> {
         let mut runs = Runs::new(count);
         let results = pool::map(pool::threads(self.replicates.jobs), count, task, || runs.tick());
         runs.clear();

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use switchyard_engine::compare::{Experiment, Wanted};
-use switchyard_engine::recorded::Calibration;
+use switchyard_engine::compare::Experiment;
 use switchyard_engine::replay::{caveat, has_teams, reservations_caveat};
 use switchyard_engine::resolve::Files;
+use switchyard_engine::runner::{Arm, Footing, Wanted};
 use switchyard_engine::what_if::check_speedup;
 use switchyard_engine::{ResolvedRun, RunRequest, unused};
 use switchyard_format::counted;
@@ -141,15 +141,18 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
             session.say(note);
         }
     }
-    let mut calibration = Calibration::default();
+    let mut footing = Footing::default();
     if let Some(first) =
         points.first().filter(|first| args.input.calibrates(&experiments[first.machines].run.request.spec))
     {
-        calibration = experiments[first.machines].calibrate(
-            &first.variant,
-            &policies().collect::<Vec<_>>(),
-            &mut session,
-        )?;
+        let mut variant = first.variant.clone();
+        variant.job_changes.load = None;
+        footing =
+            experiments[first.machines].footing(&[variant], &policies().collect::<Vec<_>>(), &mut session)?;
+        if let Some(check) = footing.check() {
+            session.say(check.warning().unwrap_or_else(|| check.headline()));
+            session.say_all(check.calibration_note());
+        }
     }
     let runs: Vec<_> =
         points.iter().map(|point| (&experiments[point.machines].run, &point.variant.policy)).collect();
@@ -163,7 +166,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     if runs.array_windows().any(|[(one, _), (other, _)]| has_other_demand(one, other)) {
         return Err(Failure::Question(OTHER_DEMAND.to_owned()));
     }
-    let plan = Plan::new(&experiments, &args.vary, &points, args.metrics, calibration);
+    let plan = Plan::new(&experiments, &args.vary, &points, args.metrics, footing);
     if let Some(submit) = args.spread.submit {
         show::result(&submit::page(args, submit, &plan))?;
         return Ok(Exit::Ok);
@@ -217,8 +220,9 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>, output: Option<&Output>) -> Result<()
             return Ok((String::new(), (None, None, Vec::new())));
         };
         let wanted = Wanted { metrics: args.metrics, teams: experiment.run.has_teams, ..Wanted::default() };
+        let (variant, workloads) = (&point.variant, std::slice::from_ref(replicate));
         let trial =
-            experiment.measure(&experiment.replay(&point.variant, replicate, &plan.calibration)?, wanted);
+            Arm::Policy { experiment, variant, workloads, footing: &plan.footing }.trial(0, wanted)?;
         let (row, given_up) = (
             plan.row(run, &trial),
             switchyard_engine::notes::one_given_up(trial.stopped).map(|why| (run, why)),

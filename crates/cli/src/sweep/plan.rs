@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use switchyard_engine::compare::Experiment;
 use switchyard_engine::metric::{Metric, Place};
-use switchyard_engine::recorded::Calibration;
 use switchyard_engine::replicate::Replicate;
+use switchyard_engine::runner::Footing;
 use switchyard_engine::teams::TeamMetric;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::{cost, digest};
@@ -75,8 +75,8 @@ pub(crate) struct Plan<'a> {
     /// The teams that get columns, if any policy has queues.
     teams: Option<Vec<&'a str>>,
     pub(crate) digest: String,
-    /// The inferred outages and holds that every run gets.
-    pub(crate) calibration: Calibration,
+    /// Has the inferred outages and holds that every run gets.
+    pub(crate) footing: Footing,
 }
 
 impl<'a> Plan<'a> {
@@ -85,7 +85,7 @@ impl<'a> Plan<'a> {
         axes: &'a [Axis],
         points: &'a [Point],
         metrics: bool,
-        calibration: Calibration,
+        footing: Footing,
     ) -> Plan<'a> {
         let first = experiments.first();
         let trace = first.and_then(|first| first.trace.as_deref()).map(digest::of_jobs);
@@ -100,7 +100,7 @@ impl<'a> Plan<'a> {
             metrics: metrics.unwrap_or_default(),
             teams: first.filter(|first| first.run.has_teams).map(|_| teams(experiments)),
             digest: String::new(),
-            calibration,
+            footing,
         };
         let mut digest = RunDigest::default();
         digest.absorb(plan.header().as_bytes());
@@ -122,7 +122,7 @@ impl<'a> Plan<'a> {
             }
         }
         // The input and the first run, which are in the digest already, determine the calibration.
-        if !plan.calibration.is_empty() {
+        if plan.footing.is_calibrated() {
             digest.absorb(b"calibrated");
         }
         plan.digest = digest.to_string();

@@ -68,7 +68,7 @@ fn run(
     progress: &mut dyn FnMut(usize),
 ) -> Result<Runs, Error> {
     let mut end = 0;
-    let mut execute = |count: usize, task: Task<'_, Trial>| {
+    let mut execute = |count: usize, task: Task<'_>| {
         let first = end;
         end += count;
         while done.len() < end {

@@ -185,7 +185,7 @@ impl Parts for Comparison {
     }
 }
 
-type BothSides = Option<(Design, [Vec<Trial>; 2])>;
+type BothSides = Option<(Design, Vec<Vec<Trial>>)>;
 
 /// What a [`WhatIf`] keeps to show itself.
 pub(crate) struct AskedRuns {

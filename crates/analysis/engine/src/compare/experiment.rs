@@ -5,45 +5,19 @@ use switchyard_settings::job_changes::JobChanges;
 
 use switchyard_inputs::site_files::weighs_qos;
 use switchyard_inputs::{Error, Session};
-use switchyard_model::{Fleet, Job, Repair, SimDuration};
+use switchyard_model::{Repair, SimDuration};
 use switchyard_scheduler::metrics::{CutOff, Metrics, MetricsOptions, Resource, Row, SizeOf};
 use switchyard_scheduler::{Overrun, Policy, Run, SlowdownRule};
 use switchyard_settings::Variant;
 use switchyard_workload::Workload;
 
-use crate::recorded::{Calibration, Waits};
+use crate::executor::{Executor, in_order};
+use crate::recorded::{Calibration, Verified, Waits};
 use crate::replay::Replayed;
 use crate::replicate::Replicate;
+use crate::runner::{self, Arm, Footing, Wanted};
 use crate::trial::Trial;
 use crate::{ResolvedRun, digest, notes};
-
-/// What to keep of a replay, besides its summary.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Wanted {
-    /// Whether to keep the detailed metrics.
-    pub metrics: bool,
-    /// Whether to keep the queue and the utilization over time.
-    pub curves: bool,
-    /// Whether to keep the results of each account.
-    pub teams: bool,
-    /// Whether to keep each job's wait.
-    pub waits: bool,
-    /// Whether to measure fragmentation and starvation, which a comparison of pod schedulers shows.
-    pub packing: bool,
-}
-
-impl Wanted {
-    pub fn trial(self, replayed: &Replayed, fleet: &Fleet, jobs: &[Job], options: MetricsOptions) -> Trial {
-        Trial {
-            metrics: if self.metrics { replayed.metrics(fleet, jobs, options).rows() } else { Vec::new() },
-            curves: self.curves.then(|| replayed.curves(jobs)),
-            teams: if self.teams { replayed.teams(jobs) } else { Vec::new() },
-            waits: if self.waits { Waits::of(replayed) } else { Waits::default() },
-            packing: if self.packing { replayed.packing(jobs) } else { None },
-            ..replayed.trial(options.slowdown)
-        }
-    }
-}
 
 pub struct Experiment {
     pub run: ResolvedRun,
@@ -113,8 +87,8 @@ impl Experiment {
         Ok((instance.workload, replayed))
     }
 
-    /// The results of a [replay](Self::replay).
-    pub fn measure(&self, (workload, replayed): &(Workload, Replayed), wanted: Wanted) -> Trial {
+    /// The record of a [replay](Self::replay).
+    pub(crate) fn record(&self, (workload, replayed): &(Workload, Replayed), wanted: Wanted) -> Trial {
         let options =
             MetricsOptions { slowdown: self.slowdown, size: Some(self.size), ..MetricsOptions::default() };
         let never = replayed.run.never_started.first();
@@ -126,25 +100,57 @@ impl Experiment {
         }
     }
 
-    /// The trace's calibration if it brings `variant` closer to the recorded waits and all `policies` support it, or else
-    /// an empty one.
-    pub fn calibrate(
+    /// Compares `variants` with the trace's recorded waits, if it has any, and calibrates them if that helps and all
+    /// `policies` support it. If there is a record, it also returns the trials that came closest to it.
+    pub(crate) fn check(
         &self,
-        variant: &Variant,
+        (variants, workloads): (&[Variant], &[Replicate]),
+        policies: &[&Policy],
+        wanted: &(dyn Fn(usize) -> Wanted + Sync),
+        execute: Executor<'_>,
+        session: &mut Session,
+    ) -> Result<(Footing, Option<Vec<Vec<Trial>>>), Error> {
+        let Some(history) = self.run.history(session) else {
+            return Ok((Footing { allows_verdicts: true, ..Footing::default() }, None));
+        };
+        // Only the first workload has the jobs as they were recorded.
+        let wanted = |workload| Wanted { waits: workload == 0, ..wanted(workload) };
+        let Verified { results: mut trials, calibration, check } =
+            history.verify(self.run.calibration(&history).as_ref(), policies, &mut |calibration| {
+                let footing = Footing { calibration: calibration.clone(), ..Footing::default() };
+                let mut trials = self.run_all((variants, workloads), &footing, &wanted, execute)?;
+                let waits = variants.iter().zip(&mut trials).map(|(variant, trials)| Waits {
+                    policy: Arc::clone(&variant.policy.name),
+                    jobs: std::mem::take(&mut trials[0].waits.jobs),
+                });
+                let waits = waits.collect();
+                Ok::<_, Error>((trials, waits))
+            })?;
+        let allows_verdicts = !check.rules_out_verdicts();
+        trials.iter_mut().flatten().for_each(|trial| trial.terms.fits_poorly = !allows_verdicts);
+        Ok((Footing { calibration, check: Some(check), allows_verdicts }, Some(trials)))
+    }
+
+    pub(crate) fn run_all(
+        &self,
+        (variants, workloads): (&[Variant], &[Replicate]),
+        footing: &Footing,
+        wanted: &(dyn Fn(usize) -> Wanted + Sync),
+        execute: Executor<'_>,
+    ) -> Result<Vec<Vec<Trial>>, Error> {
+        let arm = |variant| Arm::Policy { experiment: self, variant, workloads, footing };
+        runner::run(&variants.iter().map(arm).collect::<Vec<_>>(), workloads.len(), wanted, execute)
+    }
+
+    /// How well `variants` fit the whole trace, with the calibration that all `policies` then get.
+    pub fn footing(
+        &self,
+        variants: &[Variant],
         policies: &[&Policy],
         session: &mut Session,
-    ) -> Result<Calibration, Error> {
-        let Some(history) = self.run.history(session) else { return Ok(Calibration::default()) };
-        let mut variant = variant.clone();
-        variant.job_changes.load = None;
-        let verified =
-            history.verify(self.run.calibration(&history).as_ref(), policies, &mut |calibration| {
-                self.replay(&variant, &Replicate::Whole, calibration)
-                    .map(|(_, replayed)| ((), vec![Waits::of(&replayed)]))
-            })?;
-        session.say(verified.check.warning().unwrap_or_else(|| verified.check.headline()));
-        session.say_all(verified.check.calibration_note());
-        Ok(verified.calibration)
+    ) -> Result<Footing, Error> {
+        let whole = (variants, &[Replicate::Whole][..]);
+        Ok(self.check(whole, policies, &|_| Wanted::default(), &mut in_order, session)?.0)
     }
 
     /// The cluster's digest. For a trace of pods, it also covers the pod details that jobs don't have.

@@ -8,7 +8,7 @@ mod variants;
 
 use std::sync::Arc;
 
-pub use experiment::{Experiment, Wanted};
+pub use experiment::Experiment;
 pub use plan::{Compared, Plan};
 pub use subject::Subject;
 use switchyard_format::counted;
@@ -20,10 +20,11 @@ pub use variants::{check_at_least_two, variants, with_custom_copies};
 
 use crate::comparison::Design;
 use crate::executor::Executor;
-use crate::recorded::{Calibration, Check, Waits};
+use crate::recorded::Check;
 use crate::replay::{has_teams, reservations_caveat};
 use crate::replicate::Replicate;
 use crate::resolve::{Inputs, check_config_is_used};
+use crate::runner::{Footing, Wanted};
 use crate::trial::Trial;
 use crate::{ResolvedRun, RunRequest, notes, unused};
 
@@ -52,8 +53,7 @@ pub struct Runs {
     pub trials: Vec<Vec<Trial>>,
     /// How the replays compare with the trace's recorded waits, if it has any.
     pub recorded: Option<Check>,
-    /// The outages and holds that every replay got.
-    pub calibration: Calibration,
+    pub footing: Footing,
 }
 
 impl Compare {
@@ -84,84 +84,34 @@ impl Compare {
     }
 
     /// Runs each policy on each workload.
-    pub fn run(
-        &self,
-        keep: Keep,
-        execute: Executor<'_, Trial>,
-        session: &mut Session,
-    ) -> Result<Runs, Error> {
-        let Experiment { run, replicates, .. } = &self.experiment;
-        let runs = if let Some(history) = run.history(session) {
-            // Each slice starts on an empty cluster, so only the whole trace can be compared with its record.
-            let is_sliced = run.request.replicates.slices.is_some();
-            let (checked, kept) =
-                if is_sliced { (&[Replicate::Whole][..], Keep::default()) } else { (&replicates[..], keep) };
-            let policies: Vec<_> = self.variants.iter().map(|variant| &variant.policy).collect();
-            let verified =
-                history.verify(run.calibration(&history).as_ref(), &policies, &mut |calibration| {
-                    let mut runs = self.batch(checked, calibration, kept, execute)?;
-                    let waits = policies
-                        .iter()
-                        .zip(&mut runs.trials)
-                        .map(|(policy, trials)| Waits {
-                            policy: Arc::clone(&policy.name),
-                            jobs: trials
-                                .iter_mut()
-                                .flat_map(|trial| std::mem::take(&mut trial.waits.jobs))
-                                .collect(),
-                        })
-                        .collect();
-                    Ok::<_, Error>((runs, waits))
-                })?;
-            let mut runs = if is_sliced {
-                self.batch(replicates, &verified.calibration, keep, execute)?
-            } else {
-                verified.results
-            };
-            for trial in runs.trials.iter_mut().flatten() {
-                trial.terms.fits_poorly = verified.check.rules_out_verdicts();
+    pub fn run(&self, keep: Keep, execute: Executor<'_>, session: &mut Session) -> Result<Runs, Error> {
+        let Compare { experiment, variants, .. } = self;
+        let policies: Vec<_> = variants.iter().map(|variant| &variant.policy).collect();
+        let wanted = |workload: usize| Wanted {
+            curves: keep.curves && workload == 0,
+            replay: keep.replays && workload == 0,
+            metrics: keep.metrics,
+            teams: experiment.run.has_teams,
+            packing: policies.iter().any(|policy| policy.discipline.is_per_pod()),
+            waits: false,
+        };
+        let all = (&variants[..], &experiment.replicates[..]);
+        // Each slice starts on an empty cluster, so only the whole trace can be compared with its record.
+        let is_sliced = experiment.run.request.replicates.slices.is_some();
+        let (footing, checked) = match is_sliced {
+            true => {
+                let whole = (&variants[..], &[Replicate::Whole][..]);
+                (experiment.check(whole, &policies, &|_| Wanted::default(), execute, session)?.0, None)
             }
-            Runs { recorded: Some(Check { is_beside_slices: is_sliced, ..verified.check }), ..runs }
-        } else {
-            self.batch(replicates, &Calibration::default(), keep, execute)?
+            false => experiment.check(all, &policies, &wanted, execute, session)?,
         };
-        let mut script_notes = runs.trials.iter().flatten().map(|trial| &trial.script_notes);
+        let trials = checked.map_or_else(|| experiment.run_all(all, &footing, &wanted, execute), Ok)?;
+        let mut script_notes = trials.iter().filter_map(|trials| Some(&trials.first()?.script_notes));
         session.say_all(script_notes.find(|notes| !notes.is_empty()).cloned().unwrap_or_default());
-        say_never_started(&self.experiment, &self.variants, &runs.trials, session);
-        session.say_all(runs.trials.iter().flatten().find_map(|trial| notes::one_given_up(trial.stopped)));
-        Ok(runs)
-    }
-
-    fn batch(
-        &self,
-        replicates: &[Replicate],
-        calibration: &Calibration,
-        keep: Keep,
-        execute: Executor<'_, Trial>,
-    ) -> Result<Runs, Error> {
-        let experiment = &self.experiment;
-        let task = |task: usize| {
-            let (variant, workload) = (task % self.variants.len(), task / self.variants.len());
-            let result = experiment.replay(&self.variants[variant], &replicates[workload], calibration)?;
-            let wanted = Wanted {
-                curves: keep.curves && workload == 0,
-                metrics: keep.metrics,
-                teams: experiment.run.has_teams,
-                packing: self.variants.iter().any(|variant| variant.policy.discipline.is_per_pod()),
-                // Repeats would only replace the first one's waits.
-                waits: experiment.trace.is_some() && workload == 0,
-            };
-            let mut trial = experiment.measure(&result, wanted);
-            trial.script_notes.retain(|_| workload == 0);
-            trial.replay = (keep.replays && workload == 0).then(|| Arc::new(result));
-            Ok(trial)
-        };
-        let all = execute(self.variants.len() * replicates.len(), &task)?;
-        let mut trials = vec![Vec::new(); self.variants.len()];
-        for (variant, trial) in (0..self.variants.len()).cycle().zip(all) {
-            trials[variant].push(trial);
-        }
-        Ok(Runs { design: self.design(), trials, recorded: None, calibration: calibration.clone() })
+        say_never_started(experiment, variants, &trials, session);
+        session.say_all(trials.iter().flatten().find_map(|trial| notes::one_given_up(trial.stopped)));
+        let recorded = footing.check().map(|check| Check { is_beside_slices: is_sliced, ..check.clone() });
+        Ok(Runs { design: self.design(), trials, recorded, footing })
     }
 
     fn design(&self) -> Design {

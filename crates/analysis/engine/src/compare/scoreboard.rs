@@ -2,15 +2,18 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::count;
-use switchyard_inputs::Error;
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_inputs::{Error, Session};
+use switchyard_model::{JobId, SimTime};
 pub use switchyard_scheduler::CustomError;
-use switchyard_scheduler::{Policy, ReplayError, Run, Span};
+use switchyard_scheduler::{Policy, ReplayError};
+use switchyard_settings::Variant;
 
-use super::{Plan, Subject};
-use crate::compare::Compare;
+use super::{Compare, Keep, Plan, Runs, Subject};
+use crate::executor::in_order;
 use crate::metric::Metric;
-use crate::recorded::Calibration;
+use crate::recorded::Waits;
+use crate::runner::{Arm, Wanted};
+use crate::trial::Trial;
 
 /// The columns of the scoreboard.
 pub const METRICS: [Metric; 3] = [Metric::MeanWait, Metric::MaxWait, Metric::Utilization];
@@ -55,22 +58,11 @@ pub struct LongestWait {
     pub baseline_wait: f64,
 }
 
-/// The result of one replay.
-#[derive(Debug)]
-struct Played {
-    jobs: usize,
-    score: Score,
-    /// Each job with its submit time and its wait.
-    waits: Vec<(JobId, SimTime, SimDuration)>,
-    run: Run,
-    notes: Vec<String>,
-}
-
 /// Scores scripts on the jobs of one run.
 pub struct Scorer {
     subject: Subject,
-    /// For the limit model that was last asked for: the jobs, and the rivals that have been replayed.
-    known: Option<(String, Compare, Vec<Played>)>,
+    /// For the limit model that was last asked for: the rivals, and their results.
+    known: Option<(String, Compare, Runs)>,
 }
 
 impl Scorer {
@@ -87,67 +79,62 @@ impl Scorer {
         })
     }
 
+    fn rivals(subject: &Subject, limits: &str) -> Result<(Compare, Runs), Error> {
+        let mut compare =
+            subject.compare(&Plan { limits: vec![limits.to_owned()], ..Plan::single(RIVALS[0].0) })?;
+        let changes = compare.variants[0].job_changes.clone();
+        let rival = |(name, _): (&str, _)| Ok(Variant::new(subject.policy(name)?, changes.clone()));
+        compare.variants = RIVALS.into_iter().map(rival).collect::<Result<_, Error>>()?;
+        let runs =
+            compare.run(Keep { replays: true, ..Keep::default() }, &mut in_order, &mut Session::default())?;
+        Ok((compare, runs))
+    }
+
     fn try_score(&mut self, entry: &Entry) -> Result<Scores, Error> {
         self.known.take_if(|(limits, ..)| *limits != entry.limits);
-        let (_, compare, rivals) = match &mut self.known {
-            Some(known) => known,
+        let (_, Compare { experiment, variants, .. }, Runs { trials, footing, .. }) = match &mut self.known {
+            Some(known) => &*known,
             unknown => {
-                let plan = Plan { limits: vec![entry.limits.clone()], ..Plan::single(RIVALS[0].0) };
-                unknown.insert((entry.limits.clone(), self.subject.compare(&plan)?, Vec::new()))
+                let (compare, runs) = Self::rivals(&self.subject, &entry.limits)?;
+                unknown.insert((entry.limits.clone(), compare, runs))
             }
         };
-        // The script goes first, so that an error in it is reported without delay.
-        let own = entry.policy.clone().map(|policy| play(compare, policy)).transpose()?;
-        for (name, _) in RIVALS.iter().skip(rivals.len()) {
-            rivals.push(play(compare, self.subject.policy(name)?)?);
-        }
-        let baseline = &rivals[BASELINE];
-        let wait_there =
-            |job| baseline.waits.iter().find(|(other, ..)| *other == job).map(|(.., wait)| *wait);
-        let mut longest = None;
-        if let Some(own) = &own {
-            // Waits only cover the jobs that started, so a script that starts nothing would otherwise win.
-            let more = own.run.never_started.len().saturating_sub(baseline.run.never_started.len());
-            if more > 0 {
-                let jobs = count(more as u64, "job");
-                let mut error = CustomError::new(format!(
-                    "{jobs} never started; a script has to start every job that fits, at the latest when the cluster is idle"
-                ));
-                error.printed = own.notes.join("\n");
-                return Err(ReplayError::Custom(error).into());
-            }
-            longest = own.waits.iter().max_by_key(|(.., wait)| *wait).and_then(|&(job, submit, _)| {
-                Some(LongestWait {
-                    job,
-                    submit,
-                    start: own.run.spans.iter().rfind(|span| span.job == job)?.start,
-                    baseline_wait: wait_there(job)?.as_secs_f64(),
-                })
-            });
+        let score = |trial: &Trial| METRICS.map(|metric| trial.value(metric));
+        let baseline = &trials[BASELINE][0];
+        let rivals = Scores {
+            jobs: baseline.replay.as_ref().map_or(0, |replay| replay.0.jobs.len()),
+            rivals: trials.iter().map(|trials| score(&trials[0])).collect(),
+            ..Scores::default()
+        };
+        let Some(policy) = entry.policy.clone() else { return Ok(rivals) };
+        let variant = &Variant::new(policy, variants[0].job_changes.clone());
+        let arm = Arm::Policy { experiment, variant, workloads: &experiment.replicates, footing };
+        let own = arm.trial(0, Wanted { waits: true, replay: true, ..Wanted::default() })?;
+        // Waits only cover the jobs that started, so a script that starts nothing would otherwise win.
+        if let more @ 1.. = own.summary.never_started.saturating_sub(baseline.summary.never_started) {
+            let jobs = count(more as u64, "job");
+            let mut error = CustomError::new(format!(
+                "{jobs} never started; a script has to start every job that fits, at the latest when the cluster is idle"
+            ));
+            error.printed = own.script_notes.join("\n");
+            return Err(ReplayError::Custom(error).into());
         }
         Ok(Scores {
-            jobs: baseline.jobs,
-            waits: own.iter().flat_map(|own| &own.waits).map(|(.., wait)| wait.as_secs_f64()).collect(),
-            own: own.as_ref().map(|own| own.score),
-            notes: own.map(|own| own.notes).unwrap_or_default(),
-            rivals: rivals.iter().map(|rival| rival.score).collect(),
-            longest,
+            waits: own.waits.jobs.iter().map(|(_, wait)| wait.as_secs_f64()).collect(),
+            own: Some(score(&own)),
+            longest: LongestWait::of(&own, baseline),
+            notes: own.script_notes,
+            ..rivals
         })
     }
 }
 
-fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Result<Played, Error> {
-    let variant = switchyard_settings::Variant::new(policy, variants[0].job_changes.clone());
-    let (workload, replayed) =
-        experiment.replay(&variant, &experiment.replicates[0], &Calibration::default())?;
-    let trial = replayed.trial(experiment.slowdown);
-    let wait = |span: &Span| (span.job, span.submit, span.start.since(span.submit));
-    let waits = replayed.waits().spans.iter().map(wait).collect();
-    Ok(Played {
-        jobs: workload.jobs.len(),
-        score: METRICS.map(|metric| metric.of(&trial).unwrap_or_default()),
-        waits,
-        notes: trial.script_notes,
-        run: replayed.run,
-    })
+impl LongestWait {
+    fn of(own: &Trial, baseline: &Trial) -> Option<LongestWait> {
+        let &(job, _) = own.waits.jobs.iter().max_by_key(|(_, wait)| *wait)?;
+        let last = own.replay.as_ref()?.1.run.spans.iter().rfind(|span| span.job == job)?;
+        let (_, there) =
+            Waits::of(&baseline.replay.as_ref()?.1).jobs.into_iter().find(|(other, _)| *other == job)?;
+        Some(LongestWait { job, submit: last.submit, start: last.start, baseline_wait: there.as_secs_f64() })
+    }
 }

@@ -4,7 +4,7 @@
 //! to read it from a replay. `[Export 3]` makes it the third exported column. Programs rely on that order, so a new metric
 //! takes the next free position in each place.
 //!
-//! Add any data that a new metric needs to `crates/analysis/engine/src/trial.rs`. To make it the subject of a What if question,
+//! Add any data that a new metric needs to `crates/analysis/engine/src/trial/mod.rs`. To make it the subject of a What if question,
 //! name it in `crates/analysis/engine/src/what_if/conclusion.rs`. The statistics of `--metrics` are in
 //! `crates/scheduling/scheduler/src/metrics/definition.rs` instead. Then regenerate the manual's tables.
 
@@ -65,7 +65,7 @@ macro_rules! metrics {
     };
 }
 
-/// For metrics that need more than a finished replay: the training run of What if, and the [live cluster](super::live).
+/// For metrics that need more than a finished replay: those of the [live cluster](super::live).
 const fn measured_elsewhere(_: &Trial) -> Option<f64> {
     None
 }
@@ -227,26 +227,26 @@ metrics! {
         |trial| Metric::ServiceEvictions.of_serving(trial.serving.as_ref()?);
     TrainingTime: "training_time_s", "training time", Seconds, Lower, [WhatIf 2],
         "The time from submitting the training run until it ends.",
-        measured_elsewhere;
+        |trial| Some(trial.training?.secs);
     TrainingEfficiency: "training_efficiency", "training efficiency", Share, Higher, [],
         "The training run's length without any overhead, divided by its actual length. Unlike ETTR, it counts time pending.",
-        measured_elsewhere;
+        |trial| trial.training.map(|run| if run.is_finished { run.useful / run.secs } else { 0.0 });
     TrainingCompute: "training_compute_s", "training run's useful work", Seconds, Lower, [],
         "The training run's length at full speed, without any overhead.",
-        measured_elsewhere;
+        |trial| Some(trial.training?.useful);
     TrainingSlowdown: "training_slowdown_s", "training run's slowdown", Seconds, Lower, [],
         "The time that the training run's placement and neighbors add to the work that it keeps.",
-        measured_elsewhere;
+        |trial| Some(trial.training?.slowdown);
     TrainingWrites: "training_checkpoint_write_s", "training run's checkpoint writes", Seconds, Lower, [],
         "The time that the training run spends writing checkpoints.",
-        measured_elsewhere;
+        |trial| Some(trial.training?.writing);
     TrainingLost: "training_lost_s", "training run's lost work", Seconds, Lower, [],
         "The time that the training run spends on work that an interruption then loses.",
-        measured_elsewhere;
+        |trial| Some(trial.training?.lost);
     TrainingRestarts: "training_restart_s", "training run's restarts", Seconds, Lower, [],
         "The time that the training run holds its nodes before it resumes work.",
-        measured_elsewhere;
+        |trial| Some(trial.training?.restarting);
     TrainingPending: "training_pending_s", "training run's time pending", Seconds, Lower, [],
         "The time that the training run waits for nodes, before its first start and after each interruption.",
-        measured_elsewhere;
+        |trial| Some(trial.training?.pending);
 }

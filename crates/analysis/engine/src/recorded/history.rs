@@ -41,7 +41,7 @@ pub struct History {
 }
 
 /// How long the jobs waited under one policy.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub struct Waits {
     pub policy: Arc<str>,
     /// Each job's wait. A later entry for a job replaces an earlier one.

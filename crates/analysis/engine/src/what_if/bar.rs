@@ -5,9 +5,10 @@ use switchyard_format::capital;
 use switchyard_scheduler::metrics::Verdict;
 
 use super::answer::mean;
-use super::measure::{Measures, cost_of, terms_of};
+use super::measure::cost_of;
 use super::words::with_dollars;
 use crate::metric::Metric;
+use crate::trial::Trial;
 use crate::verdict::{Side, judge};
 
 /// One metric for the baseline and for the change.
@@ -51,8 +52,8 @@ fn unit_of(metric: Metric) -> &'static str {
 }
 
 impl Bar {
-    pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
-        let values = |runs: &[Measures]| runs.iter().map(|run| run.value(metric)).collect::<Vec<_>>();
+    pub(super) fn of(metric: Metric, baseline: &[Trial], changed: &[Trial]) -> Bar {
+        let values = |runs: &[Trial]| runs.iter().map(|run| run.value(metric)).collect::<Vec<_>>();
         let bar = Bar::of_values(metric, &values(baseline), &values(changed), [baseline, changed]);
         let (before, after) =
             (cost_of(metric, bar.values[0], baseline), cost_of(metric, bar.values[1], changed));
@@ -60,15 +61,10 @@ impl Bar {
     }
 
     /// Builds a bar from the metric's value in each run.
-    pub(super) fn of_values(
-        metric: Metric,
-        baseline: &[f64],
-        changed: &[f64],
-        runs: [&[Measures]; 2],
-    ) -> Bar {
+    pub(super) fn of_values(metric: Metric, baseline: &[f64], changed: &[f64], runs: [&[Trial]; 2]) -> Bar {
         let side = |values: &[f64], runs| Side {
             values: values.iter().copied().map(Some).collect(),
-            terms: terms_of(runs),
+            terms: Trial::terms_of(runs),
         };
         let (paired, verdict) =
             judge(&side(baseline, runs[0]), &side(changed, runs[1]), Some(metric.better()));

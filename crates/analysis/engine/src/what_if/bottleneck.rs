@@ -12,12 +12,13 @@ use switchyard_inputs::Error;
 use switchyard_model::{Limits, Quotas};
 
 use super::answer::mean;
-use super::measure::{Measures, mean_of};
+use super::measure::mean_of;
 use super::question::Change;
 use super::words::rounded;
 use super::{Executor, Study};
 use crate::cluster::Cluster;
 use crate::metric::Metric;
+use crate::trial::Trial;
 
 /// Below this mean wait, jobs count as not waiting, so no change can help.
 const NO_WAIT_SECS: f64 = 60.0;
@@ -54,10 +55,10 @@ impl Study {
         &self,
         change: &Change,
         changed: &Cluster,
-        [before, after]: [&[Measures]; 2],
+        [before, after]: [&[Trial]; 2],
         executor: Executor<'_>,
     ) -> Result<Option<String>, Error> {
-        if after.iter().any(Measures::is_stopped) {
+        if after.iter().any(Trial::is_given_up) {
             return Ok(None);
         }
         let has_more_nodes = matches!(change, Change::Nodes(_) | Change::MoreNodes(_))
@@ -97,7 +98,7 @@ impl Study {
     pub(super) fn blocking_rule(
         &self,
         cluster: &Cluster,
-        runs: &[Measures],
+        runs: &[Trial],
         executor: Executor<'_>,
     ) -> Result<Option<String>, Error> {
         let metric = Metric::MeanWait;
@@ -105,7 +106,7 @@ impl Study {
         if wait < NO_WAIT_SECS {
             return Ok(None);
         }
-        let ineligible = mean(runs, |run| run.ineligible_secs);
+        let ineligible = mean(runs, |run| run.context.ineligible_secs);
         if ineligible > wait / 2.0 {
             let what = if cluster.calibration.has_holds() { "Holds" } else { "Dependencies and begin times" };
             return Ok(Some(format!(
@@ -123,9 +124,9 @@ impl Study {
             {
                 continue;
             }
-            let without = mean(&self.measure_teams(&lifted, false, executor)?, |run| run.value(metric));
+            let without = mean(&self.measure(&lifted, executor)?, |run| run.value(metric));
             if without < wait / 2.0 {
-                let peak = runs.iter().map(|run| run.peak_gpus).max().unwrap_or(0);
+                let peak = runs.iter().map(|run| run.context.peak_gpus).max().unwrap_or(0);
                 let (all, mut sentence) =
                     (cluster.build()?.capacity().gpus, format!("{name} are the bottleneck"));
                 if 0 < peak && peak < all {
@@ -146,7 +147,7 @@ impl Study {
 }
 
 /// If the training run hardly waits, `remedy` can't make it much shorter.
-fn own_runtime(runs: &[Measures], remedy: &str) -> Option<String> {
+fn own_runtime(runs: &[Trial], remedy: &str) -> Option<String> {
     let [time, pending] = [Metric::TrainingTime, Metric::TrainingPending].map(|metric| mean_of(metric, runs));
     (pending < HARDLY_PENDING * time).then(|| {
         let [time, pending] = [time, pending].map(rounded);

@@ -3,21 +3,22 @@
 use switchyard_format::counted;
 
 use super::answer::{Answer, mean};
-use super::measure::{Measures, price_of};
+use super::measure::price_of;
 use super::words::{amount, rounded};
 use super::{Jobs, Study};
 use crate::load::{OVERHEADS, OVERLOAD};
 use crate::metric::Metric;
+use crate::trial::Trial;
 
 /// How many of the runs were given up on.
-pub(super) fn stopped(runs: &[Measures]) -> usize {
-    runs.iter().filter(|run| run.is_stopped()).count()
+pub(super) fn stopped(runs: &[Trial]) -> usize {
+    runs.iter().filter(|run| run.is_given_up()).count()
 }
 
-/// The mean on each side of the one of [`Measures::load`] that `pick` chooses.
-fn load(sides: [&[Measures]; 2], pick: fn([f64; 2]) -> f64) -> Option<[f64; 2]> {
-    let is_known = sides.into_iter().flatten().all(|run| run.load.is_some());
-    is_known.then(|| sides.map(|runs| mean(runs, |run| pick(run.load.unwrap_or_default()))))
+/// The mean on each side of the one of [the loads](crate::trial::Context::load) that `pick` chooses.
+fn load(sides: [&[Trial]; 2], pick: fn([f64; 2]) -> f64) -> Option<[f64; 2]> {
+    let is_known = sides.into_iter().flatten().all(|run| run.context.load.is_some());
+    is_known.then(|| sides.map(|runs| mean(runs, |run| pick(run.context.load.unwrap_or_default()))))
 }
 
 fn percent(share: f64) -> String {
@@ -41,15 +42,15 @@ const fn when(sides: [bool; 2]) -> Option<&'static str> {
 
 impl Answer {
     /// An answer without a headline, which says what the runs covered and how far they can be trusted.
-    pub(super) fn about(study: &Study, runs: [&[Measures]; 2]) -> Answer {
+    pub(super) fn about(study: &Study, runs: [&[Trial]; 2]) -> Answer {
         let mut answer = Answer {
-            period_s: runs.map(|runs| mean(runs, |run| run.period_secs)),
+            period_s: runs.map(|runs| mean(runs, |run| run.period_secs())),
             load: load(runs, |[offered, _]| offered),
             effective_load: load(runs, |[_, effective]| effective),
             down_share: runs.map(|runs| mean(runs, |run| run.value(Metric::Down))),
             price_usd: price_of(runs[0]),
             stopped_runs: runs.map(stopped),
-            never_started: runs.map(|runs| runs.iter().map(|run| run.never_started).max().unwrap_or(0)),
+            never_started: runs.map(|runs| runs.iter().map(|run| run.unschedulable()).max().unwrap_or(0)),
             ..Answer::default()
         };
         answer.method = answer.method_of(study, runs);
@@ -67,7 +68,7 @@ impl Answer {
         self.headline.strip_suffix(&self.caveats.join(" ")).unwrap_or(&self.headline).trim_end()
     }
 
-    fn caveats_of(&self, runs: [&[Measures]; 2]) -> Vec<String> {
+    fn caveats_of(&self, runs: [&[Trial]; 2]) -> Vec<String> {
         let mut caveats = Vec::new();
         if let Some(when) = when(self.stopped_runs.map(|count| count > 0)) {
             let count: usize = self.stopped_runs.iter().sum();
@@ -79,14 +80,16 @@ impl Answer {
                 _ => format!("{count} of {all} runs were"),
             };
             caveats.push(format!("{when}, {which} stopped early, so those results are incomplete."));
-        } else if let Some(run) = runs.into_iter().flatten().find(|run| run.is_cut_off) {
-            let period = rounded(run.period_secs);
+        } else if let Some(run) = runs.into_iter().flatten().find(|run| run.is_cut_off()) {
+            let period = rounded(run.period_secs());
             caveats.push(format!("Runs were stopped after {period}, before all jobs had finished."));
         }
         // If a run's only job is stopped, or the change keeps every job from starting, the finding says so already.
-        let is_news = |run: &Measures| run.never_started < run.jobs && (run.jobs > 1 || !run.is_stopped());
-        let finishes_none = |runs: &[Measures]| {
-            runs.iter().all(|run| !run.values.contains_key(&Metric::MeanCompletion))
+        let is_news = |run: &Trial| {
+            run.unschedulable() < run.context.jobs && (run.context.jobs > 1 || !run.is_given_up())
+        };
+        let finishes_none = |runs: &[Trial]| {
+            runs.iter().all(|run| run.completion.is_none())
                 && (runs.iter().any(is_news) || self.never_started[0] > 0)
         };
         caveats.extend(when(runs.map(finishes_none)).map(|when| format!("{when}, no job finished.")));
@@ -105,13 +108,16 @@ impl Answer {
         caveats
     }
 
-    fn method_of(&self, study: &Study, sides: [&[Measures]; 2]) -> String {
-        let jobs = match mean(sides[0], |run| run.jobs as f64).round() {
+    fn method_of(&self, study: &Study, sides: [&[Trial]; 2]) -> String {
+        let jobs = match mean(sides[0], |run| run.context.jobs as f64).round() {
             ..1.5 => "job".to_owned(),
             jobs => counted(amount(jobs), "job"),
         };
-        let failures =
-            if sides.into_iter().flatten().all(|run| run.has_failures) { " and failures" } else { "" };
+        let failures = if sides.into_iter().flatten().all(|run| run.context.has_failures) {
+            " and failures"
+        } else {
+            ""
+        };
         let (runs, period) = (counted(study.seeds.len(), "run"), both(self.period_s.map(rounded)));
         let mut method = match study.jobs {
             _ if study.seeds.len() == 1 => {
@@ -138,7 +144,7 @@ impl Answer {
         }
         let daily = sides.map(|runs| {
             let gpus =
-                mean(runs, |run| run.capacity_hours * 3_600.0 / run.period_secs.max(f64::MIN_POSITIVE));
+                mean(runs, |run| run.capacity_hours * 3_600.0 / run.period_secs().max(f64::MIN_POSITIVE));
             price_of(runs).map(|price| (price, format!("{} a day", price.cost_text(24.0 * gpus))))
         });
         if let [Some((price, before)), Some((new_price, after))] = daily {

@@ -7,7 +7,7 @@ use super::answer::{Answer, cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
 use super::labels::{label, opening};
-use super::measure::{Measures, mean_of, price_of, terms_of};
+use super::measure::{mean_of, price_of};
 use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::amount;
@@ -15,6 +15,7 @@ use super::{Study, failures, jobs, services};
 use crate::cluster::Cluster;
 use crate::metric::{Metric, MetricUnit, Place};
 use crate::replay::{caveat, reservations_caveat};
+use crate::trial::Trial;
 use crate::verdict::{ENOUGH, Mismatch};
 
 fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
@@ -54,14 +55,14 @@ fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
 
 /// Whether utilization moves mostly because the same jobs take more or less GPU time. That is neither a gain nor a cost: slower
 /// GPUs and repeated work both raise it.
-fn is_side_effect(bar: &Bar, runs: [&[Measures]; 2]) -> bool {
+fn is_side_effect(bar: &Bar, runs: [&[Trial]; 2]) -> bool {
     let growth = |[before, after]: [f64; 2]| after / before.max(f64::MIN_POSITIVE) - 1.0;
     let (used, share) = (growth(runs.map(|runs| mean(runs, |run| run.allocated_hours))), growth(bar.values));
     bar.metric == Metric::Utilization && used * share > 0.0 && used.abs() > share.abs() / 2.0
 }
 
 /// The sentence that follows a finding about the first of `bars`.
-fn trade_off(bars: &[Bar], worse: &[Bar], runs: [&[Measures]; 2]) -> String {
+fn trade_off(bars: &[Bar], worse: &[Bar], runs: [&[Trial]; 2]) -> String {
     let Some((main, others)) = bars.split_first() else { return String::new() };
     let others = || others.iter().filter(|bar| bar.matters() && !is_side_effect(bar, runs));
     let cost = worse.iter().find(|bar| bar.metric != main.metric && bar.is_clear);
@@ -84,7 +85,7 @@ fn trade_off(bars: &[Bar], worse: &[Bar], runs: [&[Measures]; 2]) -> String {
     }
 }
 
-pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs: [&[Measures]; 2]) -> Answer {
+pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs: [&[Trial]; 2]) -> Answer {
     let ([before, after], sides) = (runs, [&study.cluster, changed]);
     let bar = |metric| Bar::of(metric, before, after);
     let mut bars: Vec<Bar> = metrics(study, change, changed).into_iter().map(bar).collect();
@@ -99,14 +100,14 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let mut worse: Vec<Bar> = Metric::shown_in(Place::WhatIf).into_iter().map(bar).collect();
     // A stopped baseline looks better than it is, so anything would seem worse next to it.
     worse.retain(|bar| bar.is_worse() && !is_side_effect(bar, runs) && stopped(before) == 0);
-    let terms = runs.map(terms_of);
+    let terms = runs.map(Trial::terms_of);
     let mismatch = Mismatch::between(&terms[0], &terms[1]);
     // Downtime doesn't depend on the jobs, and a side that was given up on can only be worse than it looks.
     worse.retain(|bar| bar.metric == Metric::Down || mismatch.is_none() || !is_complete);
     let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
 
     let opening = opening(study, change, changed);
-    let never = runs.map(|runs| mean(runs, |run| run.never_started as f64));
+    let never = runs.map(|runs| mean(runs, |run| run.unschedulable() as f64));
     let fails = sides.map(|side| side.conditions.reliability.has_failures());
     let (failing, healthy) = (usize::from(fails[1]), usize::from(fails[0]));
     let prices_failures = failing != healthy && stopped(runs[healthy]) == 0;
@@ -149,7 +150,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     notes.extend(notes_on_models(change, sides, runs));
     let causes = failures::causes(bars[0].metric, runs);
     // A mean over no jobs isn't zero.
-    if runs.iter().any(|runs| !runs.iter().any(Measures::has_waits)) {
+    if runs.iter().any(|runs| !runs.iter().any(Trial::has_waits)) {
         bars.retain(|bar| bar.metric.unit() != MetricUnit::Seconds);
     }
     let mut answer = Answer {
@@ -178,7 +179,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
 }
 
 /// What the same jobs cost on each kind of hardware, or how to find that out.
-fn cost_on_other_hardware(sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Option<String> {
+fn cost_on_other_hardware(sides: [&Cluster; 2], runs: [&[Trial]; 2]) -> Option<String> {
     let [old, new] = sides.map(|side| side.conditions.hardware.as_ref());
     let (old, new) = old.zip(new).filter(|(old, new)| old.name != new.name)?;
     let example = format!("{}:2.50,{}:4", old.name, new.name);
@@ -201,7 +202,7 @@ fn unfinished(
     study: &Study,
     opening: &str,
     changed: &Cluster,
-    [before, after]: [&[Measures]; 2],
+    [before, after]: [&[Trial]; 2],
 ) -> (String, String) {
     let is_training = study.training_time().is_some();
     if stopped(after) > 0 {
@@ -215,36 +216,37 @@ fn unfinished(
     } else if is_training {
         let time = Metric::TrainingTime.text(mean_of(Metric::TrainingTime, after));
         (format!("{opening}, the training run finishes in {time}."), why_stopped(before))
-    } else if after.iter().any(|run| run.is_cut_off || run.never_started > 0) {
+    } else if after.iter().any(|run| run.is_cut_off() || run.unschedulable() > 0) {
         (format!("{opening}, failures no longer stop the run."), why_stopped(before))
     } else {
         (format!("{opening}, all jobs finish."), why_stopped(before))
     }
 }
 
-fn why_stopped(baseline: &[Measures]) -> String {
-    let awaits_repairs = baseline.iter().any(|run| run.is_stopped() && run.awaits_repairs);
+fn why_stopped(baseline: &[Trial]) -> String {
+    let awaits_repairs = baseline.iter().any(|run| run.is_given_up() && run.awaits_repairs());
     let why = if awaits_repairs { "waits for repairs" } else { "makes too little progress" };
     format!("Without the change, a job {why} and may never finish.")
 }
 
 /// Evictions can raise utilization by running work that is then thrown away, so an answer says what is left without it.
-fn lost_to_preemption(bars: &[Bar], runs: [&[Measures]; 2]) -> Option<String> {
+fn lost_to_preemption(bars: &[Bar], runs: [&[Trial]; 2]) -> Option<String> {
     let utilization = bars.iter().find(|bar| bar.metric == Metric::Utilization)?;
-    let has_gpus = runs[0].first()?.values.contains_key(&Metric::GpuUtilization);
+    let has_gpus = runs[0].first()?.allocated.gpus.is_some();
     let metric = if has_gpus { Metric::EffectiveGpuUtilization } else { Metric::EffectiveCpuUtilization };
     let [before, after] = runs.map(|runs| metric.text(mean_of(metric, runs)));
     // With failures or checkpoints, wasted GPU-hours are the better measure, because they account for saved work.
-    let needs_row = runs.into_iter().flatten().all(|run| !run.has_reliability && !run.takes_turns)
+    let needs_row = runs.into_iter().flatten().all(|run| !run.context.has_reliability && !run.takes_turns)
         && utilization.texts() != [before.clone(), after.clone()];
     needs_row.then(|| format!("Utilization includes preempted work. Without it, the {} is {before} before the change and {after} after.", metric.name()))
 }
 
-fn notes_on_runs(labels: &[String; 2], runs: [&[Measures]; 2]) -> Vec<String> {
+fn notes_on_runs(labels: &[String; 2], runs: [&[Trial]; 2]) -> Vec<String> {
     let (mut notes, count) = (Vec::new(), runs[0].len());
     for (label, runs) in labels.iter().zip(runs) {
-        if let Some(why) = runs.iter().find_map(|run| run.why_never.as_ref()) {
-            let jobs = counted(amount(mean(runs, |run| run.never_started as f64)), "job");
+        if let Some(why) = runs.iter().find_map(|run| run.never.as_ref().filter(|_| run.unschedulable() > 0))
+        {
+            let jobs = counted(amount(mean(runs, |run| run.unschedulable() as f64)), "job");
             notes.push(format!("{label}: {jobs} never started. {why}"));
         }
         notes.extend(
@@ -256,7 +258,7 @@ fn notes_on_runs(labels: &[String; 2], runs: [&[Measures]; 2]) -> Vec<String> {
                 "{label}: the training run was stopped before it finished in {unfinished} of {}, so its time is a lower bound.",
                 counted(count, "run")
             ));
-        } else if let Some(why) = runs.iter().find_map(|run| run.stopped.as_ref()) {
+        } else if let Some(why) = runs.iter().find_map(|run| run.stopped.filter(|_| !run.is_cut_off())) {
             notes.push(format!("{label}: {why}"));
         }
     }
@@ -274,13 +276,13 @@ fn notes_on_runs(labels: &[String; 2], runs: [&[Measures]; 2]) -> Vec<String> {
 }
 
 /// How the two sides' schedulers and hardware are modeled.
-fn notes_on_models(change: &Change, sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Vec<String> {
+fn notes_on_models(change: &Change, sides: [&Cluster; 2], runs: [&[Trial]; 2]) -> Vec<String> {
     let mut notes: Vec<String> =
         sides.into_iter().find_map(|side| caveat(&side.policy)).into_iter().collect();
     notes.extend(sides.into_iter().find_map(|side| reservations_caveat(&side.policy, &side.site)));
     let translation = |side: usize| runs[side].first()?.queue_notes.translation(&sides[side].policy.name);
     notes.extend(translation(1).or_else(|| translation(0)));
-    if runs.into_iter().flatten().any(|run| run.keeps_groups) {
+    if runs.into_iter().flatten().any(|run| run.context.keeps_groups) {
         notes.push(
             "Each tensor-parallel group is kept in one NVLink domain, even after a restart, as with Slurm's topology/block \
              and --segment."

@@ -7,12 +7,13 @@ use switchyard_model::{SimTime, with_cost};
 use super::answer::{cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
-use super::measure::{Measures, mean_of, price_of};
+use super::measure::{mean_of, price_of};
 use super::words::{amount, rounded};
 use super::{Executor, Study};
 use crate::cluster::Cluster;
 use crate::metric::Metric;
 use crate::remedy;
+use crate::trial::Trial;
 
 /// The parts of the training time.
 const TRAINING_CAUSES: [Metric; 6] = [
@@ -28,7 +29,7 @@ const CAPACITY_CAUSES: [Metric; 4] =
     [Metric::CheckpointWrites, Metric::LostWork, Metric::Restarts, Metric::DownTime];
 
 /// Breaks an answer's main metric down by cause, if it has several.
-pub(super) fn causes(main: Metric, [before, after]: [&[Measures]; 2]) -> Vec<Bar> {
+pub(super) fn causes(main: Metric, [before, after]: [&[Trial]; 2]) -> Vec<Bar> {
     let metrics: &[Metric] = match main {
         Metric::TrainingTime => &TRAINING_CAUSES,
         Metric::Wasted => &CAPACITY_CAUSES,
@@ -40,7 +41,7 @@ pub(super) fn causes(main: Metric, [before, after]: [&[Measures]; 2]) -> Vec<Bar
 }
 
 /// A headline and a detail for two sides of which only one has failures.
-pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measures]; 2]) -> (String, String) {
+pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Trial]; 2]) -> (String, String) {
     let is_training = study.training_time().is_some();
     if stopped(with) > 0 {
         let what = if is_training { "the training run" } else { "the jobs" };
@@ -53,7 +54,7 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measure
     let down = (mean_of(Metric::DownTime, with) - spares).max(0.0);
     let wasted = extra(Metric::Wasted).max(0.0);
     let share = Metric::Down.text((down + wasted) / capacity);
-    let period = rounded(mean(with, |run| run.period_secs));
+    let period = rounded(mean(with, |run| run.period_secs()));
     let unit =
         if failing.fleet.classes.iter().any(|class| class.node.gpus > 0) { "GPU-hour" } else { "CPU-hour" };
     let parts = [(down, "on nodes under repair"), (wasted, "in lost work and restarts")];
@@ -90,7 +91,7 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measure
             ),
         );
     }
-    let interruptions = counted(amount(mean(with, |run| run.interruptions as f64)), "interruption");
+    let interruptions = counted(amount(mean(with, |run| run.node_failures as f64)), "interruption");
     if let Some(finding) = in_long_run {
         return (
             finding,
@@ -104,7 +105,7 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measure
 }
 
 /// Why the stopped ones among `runs` didn't finish.
-pub(super) fn why_unfinished(cluster: &Cluster, runs: &[Measures]) -> String {
+pub(super) fn why_unfinished(cluster: &Cluster, runs: &[Trial]) -> String {
     let reliability = &cluster.conditions.reliability;
     let cause = if reliability.has_failures() && awaits_repairs(runs) {
         "Too many nodes are under repair for the largest job to restart."
@@ -121,13 +122,13 @@ pub(super) fn why_unfinished(cluster: &Cluster, runs: &[Measures]) -> String {
 }
 
 /// Whether it was the user's own stop time that ended a training run.
-pub(super) fn reaches_stop_time(cluster: &Cluster, runs: &[Measures]) -> bool {
+pub(super) fn reaches_stop_time(cluster: &Cluster, runs: &[Trial]) -> bool {
     let stop_secs = cluster.conditions.until.map_or(f64::INFINITY, SimTime::as_secs_f64);
-    runs.iter().any(|run| run.is_cut_off && run.training.is_some_and(|training| training.secs >= stop_secs))
+    runs.iter().any(|run| run.is_cut_off() && run.training.is_some_and(|training| training.secs >= stop_secs))
 }
 
-fn awaits_repairs(runs: &[Measures]) -> bool {
-    runs.iter().any(|run| run.is_stopped() && run.awaits_repairs)
+fn awaits_repairs(runs: &[Trial]) -> bool {
+    runs.iter().any(|run| run.is_given_up() && run.awaits_repairs())
 }
 
 impl Study {
@@ -135,7 +136,7 @@ impl Study {
     pub(super) fn advice(
         &self,
         side: &Cluster,
-        runs: &[Measures],
+        runs: &[Trial],
         executor: Executor<'_>,
     ) -> Result<Option<String>, Error> {
         let reliability = &side.conditions.reliability;
@@ -159,7 +160,7 @@ impl Study {
 }
 
 /// Caveats about the failures on the two sides.
-pub(super) fn notes(sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Vec<String> {
+pub(super) fn notes(sides: [&Cluster; 2], runs: [&[Trial]; 2]) -> Vec<String> {
     let mut notes = Vec::new();
     let [before, after] = sides.map(|side| side.pool().map_or(0, |pool| pool.node.gpus));
     if sides.iter().all(|side| side.conditions.reliability.failure_rate > 0.0)

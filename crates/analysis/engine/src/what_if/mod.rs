@@ -49,15 +49,13 @@ pub use answer::{Answer, Curve, Point};
 pub use assumptions::needs_every_node;
 pub use bar::Bar;
 pub use jobs::check_speedup;
-pub use measure::Measures;
-use measure::Wanted;
 pub use question::{Change, Question};
 pub use recorded::Recorded;
 pub use request::{Anonymized, WhatIf};
 use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
 use switchyard_inputs::{Error, StopCheck};
 use switchyard_model::{Oracle, SimDuration, SimTime};
-use switchyard_scheduler::ReplayOptions;
+use switchyard_scheduler::metrics::MetricsOptions;
 use switchyard_settings::job_changes::{JobChanges, stretch};
 use switchyard_settings::mix::Mix;
 use switchyard_workload::{Shake, Workload};
@@ -65,11 +63,10 @@ pub use teams::TeamChange;
 
 use crate::anonymizer::Anonymizer;
 pub use crate::cluster::Cluster;
-use crate::executor::in_order;
-use crate::load::Load;
+use crate::executor::{Executor, in_order};
 pub use crate::metric::Metric;
 use crate::recorded::{Ceiling, Check, enforce};
-use crate::replay::{Observer, Replayed, Under, has_teams, replay_unless};
+use crate::replay::Observer;
 
 /// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
 const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
@@ -105,8 +102,9 @@ pub struct Study {
     pub recorded: Option<Arc<Recorded>>,
     /// Limits from the record that both sides enforce.
     ceilings: Vec<Ceiling>,
-    /// See [`Check::rules_out_verdicts`].
-    fits_poorly: bool,
+    /// False for a trace with recorded waits, until the baseline has been found to fit them.
+    pub(crate) allows_verdicts: bool,
+    metrics: MetricsOptions,
     /// The file that the question's script came from.
     script_name: Option<String>,
     /// Has names to replace while an answer is worded for a report.
@@ -130,8 +128,6 @@ impl fmt::Debug for Stop {
     }
 }
 
-pub type Executor<'a> = crate::executor::Executor<'a, Measures>;
-
 impl Study {
     /// A study of jobs without recorded waits.
     pub fn new(cluster: Cluster, jobs: Jobs, seeds: Vec<u64>) -> Study {
@@ -141,7 +137,8 @@ impl Study {
             seeds,
             recorded: None,
             ceilings: Vec::new(),
-            fits_poorly: false,
+            allows_verdicts: true,
+            metrics: MetricsOptions::default(),
             script_name: None,
             anonymizer: Arc::default(),
             stop: Stop(None),
@@ -247,20 +244,6 @@ impl Study {
         Ok((study, check))
     }
 
-    /// Replays one run on `side`, which is the baseline or a changed copy of it, and returns the jobs as they ran.
-    pub fn replay_side(&self, side: &Cluster, run: usize) -> Result<(Workload, Replayed), Error> {
-        let (cluster, workload) = self.inputs(side, run)?;
-        let fleet = Arc::new(cluster.build()?);
-        let options = ReplayOptions {
-            site: Arc::new(cluster.site),
-            unix_start: workload.unix_start,
-            ..ReplayOptions::default()
-        };
-        let (under, observer) = (Under::Conditions(&cluster.conditions), self.stop.observer());
-        let replayed = replay_unless(&fleet, &workload, None, &cluster.policy, options, under, observer)?;
-        Ok((workload, replayed))
-    }
-
     /// The length of the training run without any overhead, if the workload has one that could end before the runs are stopped.
     fn training_time(&self) -> Option<SimDuration> {
         let Jobs::Mix(mix) = &self.jobs else { return None };
@@ -340,57 +323,5 @@ impl Study {
         });
         cluster.conditions.until = patience.into_iter().chain(cluster.conditions.until).min();
         Ok((cluster, workload))
-    }
-
-    /// Replays the baseline's jobs and failures on `cluster`, once for each seed.
-    fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Vec<Measures>, Error> {
-        self.measure_teams(cluster, has_teams([&cluster.policy]), executor)
-    }
-
-    /// Like `measure`, for several clusters, in one batch that goes seed by seed. Its beginning is then enough for a
-    /// first answer.
-    fn measure_all(&self, sides: &[&Cluster], executor: Executor<'_>) -> Result<Vec<Vec<Measures>>, Error> {
-        let wanted = Wanted { teams: has_teams(sides.iter().map(|side| &side.policy)), waits: false };
-        let replay = |index: usize| self.replay(sides[index % sides.len()], index / sides.len(), wanted);
-        let mut by_side = vec![Vec::new(); sides.len()];
-        for (index, run) in executor(sides.len() * self.seeds.len(), &replay)?.into_iter().enumerate() {
-            by_side[index % sides.len()].push(run);
-        }
-        Ok(by_side)
-    }
-
-    /// Like [`measure`](Self::measure), with results per team if `by_team` is set.
-    fn measure_teams(
-        &self,
-        side: &Cluster,
-        by_team: bool,
-        executor: Executor<'_>,
-    ) -> Result<Vec<Measures>, Error> {
-        self.measure_with(side, Wanted { teams: by_team, waits: false }, executor)
-    }
-
-    fn measure_with(
-        &self,
-        side: &Cluster,
-        wanted: Wanted,
-        executor: Executor<'_>,
-    ) -> Result<Vec<Measures>, Error> {
-        executor(self.seeds.len(), &|run| self.replay(side, run, wanted))
-    }
-
-    fn replay(&self, side: &Cluster, run: usize, wanted: Wanted) -> Result<Measures, Error> {
-        let (cluster, workload) = self.inputs(side, run)?;
-        let until = self.training_time().and(cluster.conditions.until);
-        let load = self.load(side, run, &workload);
-        let mut measures = Measures::of(&cluster, &workload, load, until, wanted, self.stop.observer())?;
-        measures.terms.fits_poorly = self.fits_poorly;
-        Ok(measures)
-    }
-
-    /// The load that one run's `workload` offers on `side`.
-    fn load(&self, side: &Cluster, run: usize, workload: &Workload) -> Option<Load> {
-        let Jobs::Mix(mix) = &self.jobs else { return Load::of_trace(&workload.jobs, side) };
-        let mix = mix.take_load(&mut side.job_changes.clone()).ok()?;
-        Load::of_mix(&mix, &self.cluster.pool().ok()?, self.seeds[run], &workload.jobs, side)
     }
 }

@@ -6,9 +6,9 @@ use switchyard_inputs::Error;
 use switchyard_workload::Workload;
 
 use super::answer::Answer;
-use super::measure::Wanted;
 use super::{Cluster, Executor, Jobs, Question, Study};
 use crate::recorded::{Calibrated, Calibration, Ceiling, Check, Fit, History, Waits};
+use crate::runner::{self, Arm, Wanted};
 
 /// What a study's trace recorded.
 #[derive(Clone, Debug)]
@@ -39,14 +39,14 @@ impl Study {
         let verified =
             recorded.history.verify(recorded.calibration.as_ref(), &policies, &mut |calibration| {
                 let side = Cluster { calibration: Arc::new(calibration.clone()), ..self.cluster.clone() };
-                let wanted = Wanted { waits: true, teams: false };
+                let arms = [Arm::Cluster { study: &whole, cluster: &side }];
                 // The first run of a trace has its jobs as they were recorded.
-                let runs = executor(1, &|run| whole.replay(&side, run, wanted))?;
-                let jobs = runs.into_iter().flat_map(|run| run.waits).collect();
+                let runs = runner::run(&arms, 1, &|_| Wanted { waits: true, ..Wanted::default() }, executor)?;
+                let jobs = runs.into_iter().flatten().flat_map(|run| run.waits.jobs).collect();
                 Ok::<_, Error>(((), vec![Waits { policy: Arc::clone(&side.policy.name), jobs }]))
             })?;
         self.cluster.calibration = Arc::new(verified.calibration);
-        self.fits_poorly = verified.check.rules_out_verdicts();
+        self.allows_verdicts = !verified.check.rules_out_verdicts();
         Ok(Some(Check { is_beside_slices: recorded.unsliced.is_some(), ..verified.check }))
     }
 

@@ -11,21 +11,22 @@ use switchyard_scheduler::metrics::{MetricsOptions, SizeOf};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Effect, Group, OF_CONF, RunSpec, Setting, Unused, table};
 
-use super::{Answer, Change, Cluster, Jobs, Measures, Question, Recorded, Stop, Study};
+use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Stop, Study};
 use crate::anonymizer::Anonymizer;
-use crate::compare::{Keep, Wanted};
+use crate::compare::Keep;
 use crate::comparison::Design;
 use crate::executor::Executor;
 use crate::file_names::FileNames;
+use crate::recorded::Check;
 use crate::replay::has_teams;
 use crate::replicate::Replicate;
 use crate::resolve::{Customize, Files, Inputs};
+use crate::runner::{self, Arm, Wanted};
 use crate::trial::Trial;
-use crate::verdict::Mismatch;
 use crate::{ResolvedRun, RunRequest, unused};
 
 /// The runs of the baseline and of the change, with their description.
-type Sides = (Design, [Vec<Trial>; 2]);
+type Sides = (Design, Vec<Vec<Trial>>);
 
 /// A question that is ready to be answered.
 pub struct WhatIf {
@@ -34,7 +35,7 @@ pub struct WhatIf {
     pub unused: Vec<Unused>,
     baseline: ResolvedRun,
     /// The results of each batch of replays that the answer took.
-    batches: Vec<Vec<Measures>>,
+    batches: Vec<Vec<Trial>>,
 }
 
 /// An answer for a report, and the anonymizer for the rest of that report.
@@ -131,7 +132,7 @@ impl WhatIf {
         Ok(WhatIf { study, question, unused, baseline, batches: Vec::new() })
     }
 
-    pub fn answer(&mut self, execute: Executor<'_, Measures>) -> Result<Answer, Error> {
+    pub fn answer(&mut self, execute: Executor<'_>) -> Result<Answer, Error> {
         self.batches.clear();
         self.study.answer(&self.question, &mut |count, task| {
             execute(count, task).inspect(|runs| self.batches.push(runs.clone()))
@@ -154,21 +155,19 @@ impl WhatIf {
         let (anonymizer, mut batches) = (Arc::new(anonymizer), self.batches.iter());
         let study = Study { anonymizer: Arc::clone(&anonymizer), ..self.study.clone() };
         let answer = study.answer(&self.question, &mut |count, _| match batches.next() {
-            Some(runs) if runs.len() == count => {
-                Ok(runs.iter().map(|run| anonymizer.measures(run)).collect())
-            }
+            Some(runs) if runs.len() == count => Ok(runs.iter().map(|run| anonymizer.trial(run)).collect()),
             _ => refuse!("the report doesn't match the answer's replays"),
         })?;
         Ok(Anonymized { answer, anonymizer })
     }
 
     /// The two sides of an answer as the policies of a comparison, unless it is from a search that found nothing. They are
-    /// replayed again, because an answer keeps only a few metrics of each run. Without `keep.metrics`, the first run is enough.
+    /// replayed again, because an answer keeps no curves or detailed metrics. Without `keep.metrics`, the first run is enough.
     pub fn comparison(
         &self,
         answer: &Answer,
         keep: Keep,
-        execute: Executor<'_, Trial>,
+        execute: Executor<'_>,
     ) -> Result<Option<Sides>, Error> {
         let Some(sides) = self.study.sides(&self.question, answer) else { return Ok(None) };
         let RunRequest { spec, input, slowdown, .. } = &self.baseline.request;
@@ -187,30 +186,18 @@ impl WhatIf {
             slowdown: slowdown.rule(input.generate.as_ref()),
             not_modeled: Vec::new(),
         };
-        let metrics = MetricsOptions {
-            slowdown: design.slowdown,
-            size: Some(SizeOf::natural(&design.fleet)),
-            ..MetricsOptions::default()
-        };
-        let runs = if keep.metrics { self.study.seeds.len() } else { 1 };
+        let allows_verdicts = !answer.check.as_ref().is_some_and(Check::rules_out_verdicts);
+        let study = &Study { allows_verdicts, ..self.study.clone() };
         let teams = has_teams(&design.policies);
-        let mut before = execute(2 * runs, &|task| {
-            let side = &sides[task / runs];
-            let (workload, replayed) = self.study.replay_side(side, task % runs)?;
-            let wanted = Wanted {
-                packing: false,
-                metrics: keep.metrics,
-                curves: keep.curves && task.is_multiple_of(runs),
-                teams,
-                waits: false,
-            };
-            let mut trial =
-                wanted.trial(&replayed, &side.build()?, &workload.jobs, metrics).priced(side.price);
-            trial.terms.fits_poorly = answer.mismatch == Some(Mismatch::PoorFit);
-            Ok(trial)
-        })?;
-        let after = before.split_off(runs);
-        Ok(Some((design, [before, after])))
+        let wanted = |run| Wanted {
+            metrics: keep.metrics,
+            curves: keep.curves && run == 0,
+            teams,
+            ..Wanted::default()
+        };
+        let arms = sides.each_ref().map(|cluster| Arm::Cluster { study, cluster });
+        let trials = runner::run(&arms, if keep.metrics { study.seeds.len() } else { 1 }, &wanted, execute)?;
+        Ok(Some((design, trials)))
     }
 }
 
@@ -288,9 +275,14 @@ impl ResolvedRun {
         let replicates = self.study_replicates()?;
         let seeds = replicates.iter().map(|replicate| self.seed_of(replicate)).collect();
         let (mut cluster, history) = (self.cluster.clone(), self.history(session));
+        let metrics = MetricsOptions {
+            slowdown: self.request.slowdown.rule(self.request.input.generate.as_ref()),
+            size: Some(SizeOf::natural(&self.fleet)),
+            ..MetricsOptions::default()
+        };
         if let Some(mix) = self.mix(&mut cluster.job_changes)? {
             session.say_all(self.mix_load_note());
-            return Ok(Study::new(cluster, Jobs::Mix(mix), seeds));
+            return Ok(Study { metrics, ..Study::new(cluster, Jobs::Mix(mix), seeds) });
         }
 
         // All other jobs are fitted to the baseline once, so that a change applies on top of that.
@@ -310,7 +302,8 @@ impl ResolvedRun {
             Some(Replicate::Shaken(_)) => Jobs::Trace(fitted(&Replicate::Whole)?),
             _ => Jobs::PerSeed(replicates.iter().map(fitted).collect::<Result<_, _>>()?),
         };
-        let mut study = Study::new(cluster, jobs, seeds);
+        let mut study =
+            Study { metrics, allows_verdicts: history.is_none(), ..Study::new(cluster, jobs, seeds) };
         if let Some(history) = history {
             let whole = self
                 .request

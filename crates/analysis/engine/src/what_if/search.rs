@@ -24,12 +24,14 @@ use super::bar::Bar;
 use super::caveats::stopped;
 use super::conclusion::of_change;
 use super::failures::why_unfinished;
-use super::measure::{Measures, Wanted, cost_of, mean_of, terms_of};
+use super::measure::{cost_of, mean_of};
 use super::question::Change;
 use super::words::{rounded, with_dollars};
 use super::{Cluster, Executor, Study};
 use crate::metric::Metric;
 use crate::replay::has_teams;
+use crate::runner::{self, Arm, Wanted};
+use crate::trial::Trial;
 use crate::verdict::{ENOUGH, Mismatch};
 
 /// The checkpoint intervals that are tried, in minutes.
@@ -51,7 +53,7 @@ struct NodeSearch<'a> {
 
 /// The results on one number of nodes.
 struct Size {
-    runs: Vec<Measures>,
+    runs: Vec<Trial>,
     /// For each run, the 95th percentile of the waits above the floor.
     waits: Vec<f64>,
 }
@@ -62,6 +64,16 @@ impl Size {
     }
 }
 
+fn with_waits(
+    study: &Study,
+    cluster: &Cluster,
+    waits: bool,
+    executor: Executor<'_>,
+) -> Result<Vec<Trial>, Error> {
+    let wanted = Wanted { teams: has_teams([&cluster.policy]), waits, ..Wanted::default() };
+    Ok(runner::run(&[Arm::Cluster { study, cluster }], study.seeds.len(), &|_| wanted, executor)?.remove(0))
+}
+
 fn largest_size(study: &Study) -> u32 {
     study.cluster.nodes().saturating_mul(MOST_GROWTH).min(MOST_NODES)
 }
@@ -70,8 +82,7 @@ fn largest_size(study: &Study) -> u32 {
 fn floor_of(study: &Study, executor: Executor<'_>) -> Result<Option<JobWaits>, Error> {
     let mut measure = |nodes: u32, waits: bool| {
         let cluster = study.cluster.changed(&Change::Nodes(nodes)).ok();
-        let runs =
-            cluster.map(|cluster| study.measure_with(&cluster, Wanted { teams: false, waits }, executor));
+        let runs = cluster.map(|cluster| with_waits(study, &cluster, waits, executor));
         Ok::<_, Error>(runs.transpose()?.filter(|runs| stopped(runs) == 0))
     };
     let most = largest_size(study).min(MOST_NODES / 2);
@@ -80,31 +91,30 @@ fn floor_of(study: &Study, executor: Executor<'_>) -> Result<Option<JobWaits>, E
         return Ok(None);
     }
     let doubled = measure(2 * most, true)?.filter(|runs| mean_of(Metric::MeanWait, runs) > 0.95 * wait);
-    Ok(doubled.map(|runs| runs.into_iter().map(|run| run.waits.into_iter().collect_tree()).collect()))
+    Ok(doubled.map(|runs| runs.into_iter().map(|run| run.waits.jobs.into_iter().collect_tree()).collect()))
 }
 
 impl NodeSearch<'_> {
     fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Size, Error> {
-        let wanted = Wanted { teams: has_teams([&cluster.policy]), waits: self.floor.is_some() };
-        let mut runs = self.study.measure_with(cluster, wanted, executor)?;
+        let mut runs = with_waits(self.study, cluster, self.floor.is_some(), executor)?;
         let metric = Metric::P95Wait;
-        let wait = |(index, run): (usize, &mut Measures)| {
+        let wait = |(index, run): (usize, &mut Trial)| {
             let Some(floor) = &self.floor else { return run.value(metric) };
             let above = |(job, wait): (JobId, SimDuration)| {
                 wait - floor[index].get(&job).copied().unwrap_or_default()
             };
-            TimeStats::of(std::mem::take(&mut run.waits).into_iter().map(above)).p95_secs
+            TimeStats::of(std::mem::take(&mut run.waits.jobs).into_iter().map(above)).p95_secs
         };
         Ok(Size { waits: runs.iter_mut().enumerate().map(wait).collect(), runs })
     }
 
     /// The results on this many nodes, unless a run was stopped, started no job, or leaves out jobs that the baseline runs.
     fn size(&self, nodes: u32) -> Option<&Size> {
-        let never = |size: &Size| mean(&size.runs, |run| run.never_started as f64);
+        let never = |size: &Size| mean(&size.runs, |run| run.unschedulable() as f64);
         let baseline = self.tried.get(&self.study.cluster.nodes())?.as_ref()?;
         self.tried.get(&nodes)?.as_ref().filter(|size| {
             stopped(&size.runs) == 0
-                && size.runs.iter().all(Measures::has_waits)
+                && size.runs.iter().all(Trial::has_waits)
                 && never(size) <= never(baseline)
         })
     }
@@ -168,7 +178,7 @@ pub(super) fn fewest_nodes(
     let mut search = NodeSearch { study, target, floor: floor_of(study, executor)?, tried: BTreeMap::new() };
     let current = search.measure(&study.cluster, executor)?;
     let baseline = current.runs.clone();
-    if baseline.iter().any(|run| run.is_cut_off && run.period_secs <= target) {
+    if baseline.iter().any(|run| run.is_cut_off() && run.period_secs() <= target) {
         return refuse!(
             "the runs stop before any job could wait {wait}; let them run longer, or choose a lower target"
         );
@@ -257,7 +267,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             tried.push((interval, runs));
         } else {
             unfinished.push(interval.to_string());
-            awaits_repairs |= runs.iter().any(|run| run.awaits_repairs);
+            awaits_repairs |= runs.iter().any(|run| run.awaits_repairs());
         }
     }
     let best = (0..tried.len())
@@ -274,12 +284,13 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         };
     };
     let (interval, runs) = &tried[best];
-    let is_as_good = |(_, other): &&(SimDuration, Vec<Measures>)| !Bar::of(metric, runs, other).is_clear;
+    let is_as_good = |(_, other): &&(SimDuration, Vec<Trial>)| !Bar::of(metric, runs, other).is_clear;
     let shortest =
         tried[..best].iter().rev().take_while(is_as_good).last().map_or(*interval, |other| other.0);
     let longest = tried[best + 1..].iter().take_while(is_as_good).last().map_or(*interval, |other| other.0);
-    let are_comparable =
-        tried.iter().all(|(_, other)| Mismatch::between(&terms_of(runs), &terms_of(other)).is_none());
+    let are_comparable = tried
+        .iter()
+        .all(|(_, other)| Mismatch::between(&Trial::terms_of(runs), &Trial::terms_of(other)).is_none());
     let mut detail = match shortest == longest {
         _ if runs.len() < ENOUGH || !are_comparable => String::new(),
         true => "The neighboring intervals are clearly worse. ".to_owned(),
@@ -302,7 +313,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         young = format!("Young's formula gives {}.", rounded(interval.as_secs_f64()));
     }
     detail += &young;
-    let point = |(interval, runs): &(SimDuration, Vec<Measures>)| Point {
+    let point = |(interval, runs): &(SimDuration, Vec<Trial>)| Point {
         setting: interval.as_secs_f64(),
         label: rounded(interval.as_secs_f64()),
         value: mean_of(metric, runs),

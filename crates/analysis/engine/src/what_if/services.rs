@@ -19,13 +19,14 @@ use super::answer::{Answer, Curve, Point};
 use super::bar::Bar;
 use super::conclusion::of_change;
 use super::labels::label;
-use super::measure::{Measures, mean_of, price_of};
+use super::measure::{mean_of, price_of};
 use super::question::Change;
 use super::words::{amount, rounded};
 use super::{Executor, Study};
 use crate::cluster::Cluster;
 use crate::metric::Metric;
 use crate::services::SERVED_TARGET;
+use crate::trial::Trial;
 
 /// What an answer about services shows.
 pub(super) const METRICS: [Metric; 5] = [
@@ -89,17 +90,17 @@ impl Cluster {
 }
 
 /// `3,817 GPU-hours ($11,451)`.
-fn gpu_hours(metric: Metric, runs: &[Measures]) -> String {
+fn gpu_hours(metric: Metric, runs: &[Trial]) -> String {
     let hours = mean_of(metric, runs);
     with_cost(&counted(amount(hours), "GPU-hour"), hours, price_of(runs))
 }
 
-fn served(runs: &[Measures]) -> String {
+fn served(runs: &[Trial]) -> String {
     Metric::Served.text(mean_of(Metric::Served, runs))
 }
 
 /// A headline and a detail that say what the shared cluster gains and costs.
-pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (String, String) {
+pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Trial]; 2]) -> (String, String) {
     // Both sides run the same jobs, so what sharing saves is time, not GPU-hours.
     let wait = format!(
         "With sharing instead of a fixed split, {}",
@@ -135,7 +136,7 @@ pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (
 }
 
 /// What the headline must add about the services: a fixed split that doesn't hold, or demand that the change leaves unserved.
-pub(super) fn caveat(change: &Change, bars: &[Bar], [_, after]: [&[Measures]; 2]) -> Option<String> {
+pub(super) fn caveat(change: &Change, bars: &[Bar], [_, after]: [&[Trial]; 2]) -> Option<String> {
     if *change == Change::FixedSplit && mean_of(Metric::GainedByTraining, after) >= 1.0 {
         return Some(format!(
             "The split doesn't hold here: training uses {} of the reserved GPUs, because its jobs get them before the replicas do.",
@@ -147,7 +148,7 @@ pub(super) fn caveat(change: &Change, bars: &[Bar], [_, after]: [&[Measures]; 2]
 }
 
 /// Caveats about the services on the two sides.
-pub(super) fn notes(sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Vec<String> {
+pub(super) fn notes(sides: [&Cluster; 2], runs: [&[Trial]; 2]) -> Vec<String> {
     let has_services = sides.map(|side| !side.conditions.services.is_empty());
     let mut notes = Vec::new();
     if has_services == [false, true] {
@@ -160,12 +161,12 @@ pub(super) fn notes(sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Vec<String>
     notes
 }
 
-fn meets_target(runs: &[Measures]) -> bool {
+fn meets_target(runs: &[Trial]) -> bool {
     mean_of(Metric::Served, runs) >= SERVED_TARGET
 }
 
 /// Says so if the scheduler isn't set up to evict training for a model replica.
-fn without_evictions(cluster: &Cluster, runs: &[Measures]) -> Option<String> {
+fn without_evictions(cluster: &Cluster, runs: &[Trial]) -> Option<String> {
     let remedy = match cluster.policy.discipline.queue_kind() {
         _ if mean_of(Metric::ServiceEvictions, runs) > 0.0 || cluster.policy.preempt.is_some() => {
             return None;
@@ -182,7 +183,7 @@ fn without_evictions(cluster: &Cluster, runs: &[Measures]) -> Option<String> {
 /// The runs for each number of minutes that has been tried, in ascending order.
 struct EarlySearch<'a> {
     study: &'a Study,
-    tried: Vec<(u64, Vec<Measures>)>,
+    tried: Vec<(u64, Vec<Trial>)>,
 }
 
 impl EarlySearch<'_> {
@@ -226,7 +227,7 @@ pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<A
     let baseline =
         known.map_or_else(|| study.measure(&study.cluster, executor), |(_, runs)| Ok(runs.clone()))?;
     let chosen = search.tried.iter().position(|(early, _)| Some(*early) == found);
-    let point = |(early, runs): &(u64, Vec<Measures>)| Point {
+    let point = |(early, runs): &(u64, Vec<Trial>)| Point {
         setting: minutes(*early).as_secs_f64(),
         label: if *early == 0 { "0 min".to_owned() } else { minutes(*early).to_string() },
         value: mean_of(Metric::Served, runs),
@@ -274,7 +275,7 @@ pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<A
 fn obstacle(
     study: &Study,
     cluster: &Cluster,
-    runs: &[Measures],
+    runs: &[Trial],
     executor: Executor<'_>,
 ) -> Result<String, Error> {
     if let Some(problem) = demand_above_maximum(study, cluster)? {

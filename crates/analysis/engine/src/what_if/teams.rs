@@ -4,11 +4,12 @@ use serde::{Deserialize, Serialize};
 use switchyard_format::counted;
 
 use super::bar::Bar;
-use super::measure::{Measures, price_of};
+use super::measure::price_of;
 use super::words::{amount, rounded, with_dollars};
 use crate::comparison::NOTHING;
 use crate::metric::Metric;
 use crate::teams::{self, TeamMetric, TeamResult};
+use crate::trial::Trial;
 
 /// One team's means over all runs, for the baseline and for the change.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -25,7 +26,7 @@ pub struct TeamChange {
 
 impl TeamChange {
     /// All teams, with the most jobs first.
-    pub(super) fn all(runs: [&[Measures]; 2]) -> Vec<TeamChange> {
+    pub(super) fn all(runs: [&[Trial]; 2]) -> Vec<TeamChange> {
         let sides = runs.map(|runs| runs.iter().map(|run| &run.teams[..]).collect::<Vec<&[TeamResult]>>());
         let change = |name: &str| {
             let wait = |teams: &[TeamResult]| {

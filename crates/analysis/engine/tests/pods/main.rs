@@ -8,10 +8,10 @@ mod recorded_scores;
 mod recorded_traces;
 mod world;
 
-use switchyard_engine::compare::Wanted;
 use switchyard_engine::metric::Metric;
 use switchyard_engine::replay::{jobs_of, replay};
 use switchyard_engine::replicate::reseeded;
+use switchyard_engine::runner::Wanted;
 use switchyard_engine::trial::Trial;
 use switchyard_kube::Profile;
 use switchyard_model::FleetSpec;

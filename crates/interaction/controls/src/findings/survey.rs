@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
-use switchyard_engine::compare::{Compare, Keep, Subject, Wanted};
-use switchyard_engine::executor::in_order;
+use switchyard_engine::compare::{Compare, Subject};
 use switchyard_engine::headline::rounded;
-use switchyard_engine::recorded::{Calibration, Check};
+use switchyard_engine::recorded::Check;
 use switchyard_engine::replay::caveat;
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::run_source::RunSource;
+use switchyard_engine::runner::{Arm, Footing, Wanted};
 use switchyard_engine::trial::Trial;
 use switchyard_engine::verdict::Pair;
 use switchyard_engine::what_if::{Change, Cluster, Study};
@@ -40,7 +40,7 @@ struct Series {
 
 pub struct Survey {
     compare: Compare,
-    calibration: Calibration,
+    footing: Footing,
     workloads: Vec<Replicate>,
     size_rule: Option<SizeRule>,
     /// Rows that have a side in common share its replays.
@@ -68,13 +68,12 @@ impl Survey {
         if !source.is_snapshot() || subject.replays_dump(&policies) {
             findings.command = command::line(subject, &pairs, repeats, calibrate);
         }
-        let (mut check, mut calibration) = (None, Calibration::default());
-        if source.has_recorded_waits()
-            && pairs.iter().any(|pair| pair.iter().all(|side| side.change.is_none()))
-        {
-            let runs = compare.run(Keep::default(), &mut in_order, &mut Session::default())?;
-            (check, calibration) = (runs.recorded, runs.calibration);
+        let mut footing = Footing::default();
+        if pairs.iter().any(|pair| pair.iter().all(|side| side.change.is_none())) {
+            let policies: Vec<_> = compare.variants.iter().map(|variant| &variant.policy).collect();
+            footing = compare.experiment.footing(&compare.variants, &policies, &mut Session::default())?;
         }
+        let mut check = footing.check().cloned();
 
         let mut series: Vec<Series> = Vec::new();
         let mut add = |side: &Side, other: &Side| -> Result<usize, Error> {
@@ -108,7 +107,7 @@ impl Survey {
         if let Some(check) = check {
             findings.fit = check.rated(|_, fit| format!("Replay check: a {fit} fit. {}", check.headline()));
         }
-        Ok(Survey { compare, calibration, workloads, size_rule: None, series, pairs, findings })
+        Ok(Survey { compare, footing, workloads, size_rule: None, series, pairs, findings })
     }
 
     /// Replays the next workload on every side, and returns all that is known so far.
@@ -133,19 +132,23 @@ impl Survey {
         let (index, experiment) = (self.findings.rows[0].workloads.len(), &self.compare.experiment);
         let Some(workload) = self.workloads.get(index) else { return Ok(true) };
         if let Some(series) = self.series.iter_mut().find(|series| series.trials.len() == index) {
-            let result = match &series.replayer {
+            let wanted = Wanted { replay: true, ..Wanted::default() };
+            let mut trial = match &series.replayer {
                 Replayer::Policy(variant) => {
-                    experiment.replay(&self.compare.variants[*variant], workload, &self.calibration)?
+                    let (variant, workloads) = (&self.compare.variants[*variant], &self.workloads);
+                    Arm::Policy { experiment, variant, workloads, footing: &self.footing }
+                        .trial(index, wanted)?
                 }
                 Replayer::WhatIf(studies) => {
                     let skipped = usize::from(workload.slice().is_some());
                     let (study, cluster) = &studies[skipped];
-                    study.replay_side(cluster, index - skipped)?
+                    Arm::Cluster { study, cluster }.trial(index - skipped, wanted)?
                 }
             };
-            let rule = *self.size_rule.get_or_insert_with(|| SizeRule::of(&result.0.jobs));
-            series.jobs.push(rule.waits(&result.0.jobs, &result.1));
-            let trial = experiment.measure(&result, Wanted::default());
+            if let Some((workload, replayed)) = trial.replay.take().as_deref() {
+                let rule = *self.size_rule.get_or_insert_with(|| SizeRule::of(&workload.jobs));
+                series.jobs.push(rule.waits(&workload.jobs, replayed));
+            }
             let stopped =
                 trial.stopped.map(|_| "A replay ended before all of its jobs had finished.".to_owned());
             for caution in stopped.into_iter().chain(trial.queue_notes.not_modeled()) {

@@ -6,7 +6,9 @@ use std::ops::{Add, AddAssign, Sub};
 use switchyard_model::{CompactPlacement, NodeShare, Resources, SimDuration};
 
 /// An exact amount of resource time, such as CPU-seconds, GPU-seconds, MiB-seconds or node-seconds.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
+)]
 pub struct ResourceTime(u128);
 
 impl ResourceTime {

@@ -7,7 +7,7 @@ use super::statistics::{TimeStats, percentile_index};
 use crate::{Run, Span};
 
 /// The completion times of the jobs that finished, which means that they completed, timed out, or failed on their own.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct CompletionTimes {
     /// The jobs that started but didn't finish. Like those that never started, they have no completion time.
     pub unfinished: usize,

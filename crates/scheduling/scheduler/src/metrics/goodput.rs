@@ -8,7 +8,7 @@ use switchyard_model::{FailureCause, Outcome, Progress, SimDuration, SimTime, Ti
 use super::{ResourceTime, UsageLedger};
 
 /// How allocated GPU time was spent (CPU time, on a cluster without GPUs). The five [`parts`](Self::parts) add up to all of it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct TimeSplit {
     /// Work that was kept, measured as the time that it takes at full speed.
     pub useful: ResourceTime,
@@ -128,7 +128,7 @@ impl AttemptUsage {
 }
 
 /// The attempts of jobs that have something in common, such as their size.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct AttemptGroup {
     /// Attempts, including those that are running.
     pub attempts: u64,
@@ -159,7 +159,7 @@ impl AttemptGroup {
 }
 
 /// The sums over all attempts of a run so far. To include running attempts, add them to a copy.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct GoodputTally {
     /// All attempts.
     pub all: AttemptGroup,
@@ -211,7 +211,7 @@ impl GoodputTally {
 }
 
 /// How much of a cluster's time became useful work.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Goodput {
     /// Productive time over running time, weighted by job size. Time in the queue doesn't count. `None` if nothing ran.
     pub ettr: Option<f64>,

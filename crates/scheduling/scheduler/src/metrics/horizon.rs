@@ -5,7 +5,7 @@ use switchyard_model::{SimDuration, SimTime};
 use crate::Span;
 
 /// A half-open time interval.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Window {
     /// The start (inclusive).
     pub from: SimTime,

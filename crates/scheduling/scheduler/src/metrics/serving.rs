@@ -29,7 +29,7 @@ pub struct ServiceEviction {
 }
 
 /// What the cluster's GPUs are used for. The five [`parts`](Self::parts) add up to the capacity.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct GpuSplit {
     /// GPU time held by training jobs, until they are evicted for a model replica.
     pub training: ResourceTime,
@@ -71,7 +71,7 @@ pub struct Shortfall {
 }
 
 /// The results of one service.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ServiceResult {
     /// The name of the service.
     pub name: Arc<str>,
@@ -82,8 +82,10 @@ pub struct ServiceResult {
     /// The most replicas that the service needed at once.
     pub most_needed: u64,
     /// The periods in which the service had too few ready replicas, in time order.
+    #[serde(skip)]
     pub shortfalls: Vec<Shortfall>,
     /// Every change in the number of replicas that are ready, from the start of the period.
+    #[serde(skip)]
     pub ready: Vec<(SimTime, u64)>,
 }
 
@@ -110,7 +112,7 @@ impl ServiceResult {
 }
 
 /// The results of a run with services, over one period.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Serving {
     /// The period.
     pub period: Window,
@@ -130,6 +132,7 @@ pub struct Serving {
     /// Whether a model replica that was submitted in the period had to wait for GPUs.
     pub has_waited: bool,
     /// Every change in the GPUs that training jobs hold, from the start of the period.
+    #[serde(skip)]
     pub training_gpus: Vec<(SimTime, u64)>,
 }
 

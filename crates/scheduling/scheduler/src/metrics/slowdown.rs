@@ -7,7 +7,7 @@ use crate::Span;
 
 /// A definition of bounded slowdown. Very short jobs would dominate plain slowdown, so runtimes below a threshold count
 /// as the threshold.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct SlowdownRule {
     threshold: SimDuration,
     at_least_one: bool,

@@ -9,7 +9,7 @@ use crate::Run;
 use switchyard_model::Outcome;
 
 /// Selects how slowdown and utilization are defined.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct SummaryOptions {
     /// The definition of bounded slowdown.
     pub slowdown: SlowdownRule,
@@ -18,7 +18,7 @@ pub struct SummaryOptions {
 }
 
 /// The usual metrics of a schedule, over all jobs that ran. All are 0 when none did.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Summary {
     /// Number of jobs that ran.
     pub jobs: usize,

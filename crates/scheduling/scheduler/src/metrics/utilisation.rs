@@ -9,7 +9,7 @@ use crate::Run;
 ///
 /// Sum of (amount x (end - start)) over all attempts that were not preempted and lost no node, over capacity x makespan,
 /// where the makespan is from the first submit to the last end. Percentages differ when another denominator is used.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum UtilisationOf {
     /// CPUs.
     #[default]

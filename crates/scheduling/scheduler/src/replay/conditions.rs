@@ -60,7 +60,7 @@ impl PartFault {
 }
 
 /// Why a replay ended before its jobs did.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Stopped {
     /// The replay reached [`Conditions::until`].
     Until,

@@ -4,9 +4,10 @@ use switchyard_inputs::Error;
 
 use super::{Preliminary, Replayed, Reply, Request, Task};
 use crate::run_source::RunSource;
-use crate::what_if::{Measures, Question, Study};
+use crate::trial::Trial;
+use crate::what_if::{Question, Study};
 
-type Outcome = Result<Measures, String>;
+type Outcome = Result<Trial, String>;
 
 /// Answers the requests of one [`Dispatcher`](super::Dispatcher).
 #[derive(Debug)]
@@ -66,7 +67,7 @@ impl Answerer {
     }
 
     /// The first `count` results of a batch, if they are all known.
-    fn first(&self, batch: usize, count: usize) -> Option<Result<Vec<Measures>, Error>> {
+    fn first(&self, batch: usize, count: usize) -> Option<Result<Vec<Trial>, Error>> {
         let results = self.known.get(batch)?.get(..count)?;
         results
             .iter()

@@ -120,10 +120,10 @@ fn under(policy: u64, site: Site) -> Cluster {
 
 /// The jobs with the waits that they have on `cluster`.
 fn log(mut jobs: Workload, cluster: &Cluster) -> Workload {
-    let run = Measures::of(cluster, &jobs, None, None, Wanted { teams: false, waits: true }, Observer::NONE)
-        .unwrap();
+    let study = &Study::new(cluster.clone(), Jobs::Trace(Arc::new(jobs.clone())), vec![0]);
+    let run = Arm::Cluster { study, cluster }.trial(0, Wanted { waits: true, ..Wanted::default() }).unwrap();
     for (job, recorded) in jobs.jobs.iter().zip(&mut jobs.history) {
-        recorded.wait = run.waits.iter().find(|(id, _)| *id == job.spec.id).map(|(_, wait)| *wait);
+        recorded.wait = run.waits.jobs.iter().find(|(id, _)| *id == job.spec.id).map(|(_, wait)| *wait);
     }
     jobs
 }

@@ -9,6 +9,8 @@ use switchyard_settings::mix::MixKind;
 use switchyard_workload::{LoadScale, ReadOptions, read};
 
 use super::*;
+use crate::runner::{Arm, Wanted};
+use crate::trial::Trial;
 
 mod ceilings;
 mod recorded;
@@ -81,10 +83,10 @@ fn a_difference_that_changes_sign_between_runs_is_called_noise() {
     let headline = |shifts: [f64; 5]| {
         let shifted = runs.iter().zip(shifts).map(|(run, shift)| {
             let mut run = run.clone();
-            *run.values.get_mut(&Metric::MeanWait).unwrap() += shift;
+            run.summary.mean_wait_secs += shift;
             run
         });
-        let shifted: Vec<Measures> = shifted.collect();
+        let shifted: Vec<Trial> = shifted.collect();
         conclusion::of_change(&study, &Change::Backfill(false), &study.cluster, [&runs, &shifted]).headline
     };
     insta::assert_snapshot!(headline([3e3, -2e3, 2e3, -3e3, 3e3]), @"Without backfill, the change in the mean wait is within the noise.");

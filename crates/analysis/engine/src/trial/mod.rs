@@ -1,17 +1,20 @@
-//! The results of one policy on one workload.
+//! The record of one run: one variant on one workload.
+
+mod training;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, Price};
+use switchyard_model::{CollectTree, Outcome, Price};
 use switchyard_queues::Kind;
-use switchyard_scheduler::metrics::{CompletionTimes, Curves, Goodput, Row, Serving, TimeStats};
+use switchyard_scheduler::metrics::{CompletionTimes, Curves, Goodput, Resource, Row, Serving, TimeStats};
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };
 use switchyard_sim::World;
 use switchyard_workload::Workload;
 
+pub use self::training::Training;
 use crate::attempts;
 use crate::metric::{Meaning, Metric, live};
 use crate::packing::Packing;
@@ -22,7 +25,9 @@ use crate::verdict::Terms;
 use crate::waits::{SIZE_BANDS, Tally, by_size_band};
 
 /// The results of one replay. Read them through [`Metric::of`].
-#[derive(Clone, Debug)]
+///
+/// Workers exchange it in a format without field names, and without the series and details that only tables and charts need.
+#[derive(Clone, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Trial {
     /// The counts, and the waits and slowdowns over all of each job's attempts.
     pub summary: Summary,
@@ -44,8 +49,14 @@ pub struct Trial {
     /// The capacity that was out of service, in GPU-hours (or CPU-hours) and as a share.
     pub down_hours: f64,
     pub down_share: f64,
-    /// All GPU-hours (or CPU-hours) that the cluster had.
+    /// All GPU-hours (or CPU-hours) that the cluster had, and those that jobs held.
     pub capacity_hours: f64,
+    pub allocated_hours: f64,
+    /// The cluster's GPUs, or its CPUs if it has none.
+    pub units: u64,
+    /// The attempts that a failure ended, and the jobs that reached their time limits.
+    pub node_failures: usize,
+    pub timed_out: u64,
     /// See [`Trial::set_price`].
     pub price: Option<Price>,
     /// Utilization, excluding interrupted attempts.
@@ -57,10 +68,13 @@ pub struct Trial {
     /// The waits by job size.
     pub size_bands: [Tally; SIZE_BANDS.len()],
     /// The detailed metrics. Empty unless requested.
+    #[serde(skip)]
     pub metrics: Vec<Row>,
     /// The queue and utilization over time, if requested.
+    #[serde(skip)]
     pub curves: Option<Curves>,
     /// The jobs and their schedule. Empty unless requested.
+    #[serde(skip)]
     pub replay: Option<Arc<(Workload, Replayed)>>,
     pub pod_hours: PodHours,
     /// Fragmentation and starvation. `None` unless requested.
@@ -72,16 +86,39 @@ pub struct Trial {
     /// Why the run ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
     /// The results per team. Empty unless requested.
+    #[serde(with = "crate::teams::all_fields")]
     pub teams: Vec<TeamResult>,
     pub queue_notes: QueueNotes,
     /// The warnings about the policy's script, and what it printed.
     pub script_notes: Vec<String>,
     /// Each job's wait. Empty unless requested.
     pub waits: Waits,
+    /// The workload's training run, if a what-if question follows one.
+    pub training: Option<Training>,
+    pub context: Context,
+}
+
+/// What a what-if answer says about the circumstances of a run. Comparisons of policies don't measure it.
+#[derive(Clone, Copy, Debug, Default, serde::Serialize, serde::Deserialize)]
+pub struct Context {
+    /// The number of jobs in the workload.
+    pub jobs: usize,
+    /// Whether the run has failures, checkpoints, spares or a restart time.
+    pub has_reliability: bool,
+    /// Whether nodes can fail.
+    pub has_failures: bool,
+    /// See [`Cluster::keeps_groups`](crate::cluster::Cluster::keeps_groups).
+    pub keeps_groups: bool,
+    /// The offered and the effective load, unless the jobs arrive as one batch.
+    pub load: Option<[f64; 2]>,
+    /// The most GPUs that were in use at once.
+    pub peak_gpus: u32,
+    /// The mean time from a job's submission until its dependencies and begin time let it start.
+    pub ineligible_secs: f64,
 }
 
 /// Shares of the cluster's capacity.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Shares {
     pub cpus: f64,
     /// The share of GPU capacity, or `None` on a cluster without GPUs.
@@ -127,7 +164,7 @@ impl QueueNotes {
 }
 
 /// The GPU-hour totals that are used to compare pod schedulers.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub struct PodHours {
     /// Whether the run was replayed pod by pod, or under Kueue, Volcano or KAI. A comparison shows these hours if any run was.
     pub is_by_pod: bool,
@@ -180,6 +217,41 @@ impl Trial {
     /// The terms of each of these replays.
     pub fn terms_of(trials: &[Trial]) -> Vec<&Terms> {
         trials.iter().map(|trial| &trial.terms).collect()
+    }
+
+    /// A metric that doesn't apply is 0: a run without failures or checkpoints wastes nothing.
+    pub fn value(&self, metric: Metric) -> f64 {
+        metric.of(self).unwrap_or(0.0)
+    }
+
+    pub(crate) fn has_waits(&self) -> bool {
+        self.pending().is_some()
+    }
+
+    /// The time from the first submission to the last end.
+    pub(crate) fn period_secs(&self) -> f64 {
+        self.capacity_hours * 3_600.0 / self.units.max(1) as f64
+    }
+
+    /// The number of jobs that can never start. Those that were waiting when a replay stopped might still have.
+    pub(crate) const fn unschedulable(&self) -> usize {
+        if self.stopped.is_some() { 0 } else { self.summary.never_started }
+    }
+
+    /// Whether it reached its stop time with jobs left.
+    pub(crate) fn is_cut_off(&self) -> bool {
+        self.stopped == Some(Stopped::Until)
+    }
+
+    /// Whether it was given up on, so that its metrics can't be compared with those of a run that finished.
+    pub(crate) fn is_given_up(&self) -> bool {
+        self.stopped.is_some() && !self.is_cut_off() || self.training.is_some_and(|run| !run.is_finished)
+    }
+
+    /// Whether a job spent most of the run waiting for nodes after a failure.
+    pub(crate) fn awaits_repairs(&self) -> bool {
+        matches!(self.stopped, Some(Stopped::TooFewNodes { .. }))
+            || self.training.is_some_and(|run| run.pending > run.secs / 2.0)
     }
 
     /// The waits up to each job's last start, unless no job started.
@@ -285,6 +357,10 @@ impl Trial {
             down_hours: 0.0,
             down_share: 0.0,
             capacity_hours: 0.0,
+            allocated_hours: 0.0,
+            units: Resource::main(&run.capacity).amount(&run.capacity),
+            node_failures: run.spans.iter().filter(|span| span.outcome == Outcome::NodeFail).count(),
+            timed_out: 0,
             price: None,
             effective,
             fragmentation: None,
@@ -303,6 +379,8 @@ impl Trial {
             queue_notes: QueueNotes::default(),
             script_notes: Vec::new(),
             waits: Waits::default(),
+            training: None,
+            context: Context::default(),
         }
     }
 }
