@@ -255,11 +255,6 @@ fn ended(replay: &StepwiseReplay<'_>) -> usize {
 /// Estimates the cost of a scheduling pass, which scans the queue and plans part of it on the nodes.
 fn estimate(replay: &StepwiseReplay<'_>, discipline: &Discipline) -> u64 {
     let (waiting, nodes) = (replay.cluster().waiting() as u64, replay.cluster().nodes().len() as u64);
-    let planned = match discipline {
-        Discipline::Conservative | Discipline::ConservativeReplan | Discipline::ConservativeMachine => {
-            waiting
-        }
-        _ => waiting.min(200),
-    };
+    let planned = if discipline.is_conservative() { waiting } else { waiting.min(200) };
     1_000 + waiting + planned * (100 + nodes / 8)
 }

@@ -78,7 +78,10 @@ pub use pods::{
 pub use policy::{Policy, UnknownPolicy};
 pub use policy_catalog::{Family, NamedPolicy};
 pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSettingError};
-pub use queue::{BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmParams, check_queues};
+pub use queue::{
+    BoundPod, Discipline, FirstFit, Guarantees, ParamProblem, PlanOn, PodOrder, Reserves, SlurmParams,
+    check_queues,
+};
 pub use reason::{
     LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage, TopologyProblem, Wording,
 };

@@ -84,11 +84,7 @@ impl Policy {
 
     /// Whether a job can start before one that is ahead of it in the queue.
     pub const fn has_backfill(&self) -> bool {
-        match self.discipline {
-            Discipline::Strict => false,
-            Discipline::Slurm(params) => params.has_backfill(),
-            _ => true,
-        }
+        self.discipline.guarantees().backfills
     }
 
     /// The same policy without backfill. If the result equals a named policy, it takes that name. Kubernetes policies

@@ -1,7 +1,8 @@
 //! Every policy that has a name. To add one, add an entry here.
 //!
 //! `listed_as` offers it in the page's menu. A new order, backfill rule or placement goes in `crates/scheduling/scheduler/src/order/`,
-//! `crates/scheduling/scheduler/src/queue/` or `crates/scheduling/scheduler/src/place/`. Then regenerate the manual's tables and schemas.
+//! `crates/scheduling/scheduler/src/queue/` or `crates/scheduling/scheduler/src/place/`. A backfill rule states its promises in
+//! `crates/scheduling/scheduler/src/queue/guarantees.rs`. Then regenerate the manual's tables and schemas.
 
 use switchyard_kube::Profile;
 use switchyard_queues::Kind;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{Assessment, JobId, Names, SharedSort, SimTime};
-use switchyard_scheduler::{Discipline, Plan, Reason, Wording};
+use switchyard_scheduler::{Plan, Reason, Wording};
 use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
 
 use super::Why;
@@ -153,7 +153,7 @@ impl Waiters {
             unseen,
             behind: behind_a_blocked_job(world),
             all_reserved: discipline.is_conservative(),
-            reservations_hold: discipline != Discipline::ConservativeReplan && !reservations_may_move(world),
+            reservations_hold: !discipline.guarantees().replans && !reservations_may_move(world),
         }
     }
 

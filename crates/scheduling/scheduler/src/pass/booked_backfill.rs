@@ -39,7 +39,7 @@ impl BookedBackfill {
         let discipline = pass.policy.discipline;
         let is_strict = discipline == Discipline::Strict;
         let before = std::mem::take(&mut self.0);
-        if discipline.is_conservative() && discipline != Discipline::ConservativeReplan {
+        if discipline.is_conservative() && !discipline.guarantees().replans {
             self.keep(before, pass);
         }
         // The first pending job for each set of nodes.

@@ -28,6 +28,7 @@
 
 mod conservative;
 mod easy;
+mod guarantees;
 mod kubernetes;
 mod names;
 mod per_pod;
@@ -52,6 +53,7 @@ pub(crate) use quotas::Quotas;
 use slurm::Slurm;
 
 pub(crate) use conservative::SavedSlot;
+pub use guarantees::{Guarantees, Reserves};
 pub use kubernetes::BoundPod;
 pub use per_pod::{FirstFit, PodOrder};
 pub use quotas::check_queues;
@@ -140,10 +142,7 @@ impl Discipline {
 
     /// Whether every eligible job has a reservation.
     pub const fn is_conservative(&self) -> bool {
-        matches!(
-            self,
-            Discipline::Conservative | Discipline::ConservativeReplan | Discipline::ConservativeMachine
-        )
+        matches!(self.guarantees().reserves, Reserves::All)
     }
 }
 

@@ -400,8 +400,7 @@ impl InvariantChecker {
         cluster_state: &ClusterState,
     ) {
         self.schedules_by(discipline);
-        let promises = matches!(discipline, Discipline::EasyMachine | Discipline::ConservativeMachine);
-        if !self.asleep && promises {
+        if !self.asleep && discipline.guarantees().protects_nodes {
             reservation_is_kept(plan, cluster, cluster_state, &mut self.findings);
         }
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use switchyard_model::{JobId, SimDuration, SimTime};
-use switchyard_scheduler::{Discipline, Forecast};
+use switchyard_scheduler::{Forecast, Reserves};
 
 use super::LeaderController;
 use crate::context::SimContext;
@@ -68,12 +68,9 @@ impl LeaderController {
         if played.is_complete {
             return false;
         }
-        let per_job = match self.policy().discipline {
-            Discipline::Strict
-            | Discipline::EasyCount
-            | Discipline::EasyMachine
-            | Discipline::EasyAggregate => 1,
-            _ => RESERVATION_EFFORT,
+        let per_job = match self.policy().discipline.guarantees().reserves {
+            Reserves::First => 1,
+            Reserves::Nothing | Reserves::Some | Reserves::All => RESERVATION_EFFORT,
         };
         let effort = played.forecast.unknown() * per_job + self.parts.len() / NODES_PER_EFFORT;
         played.effort = played.effort.saturating_add(effort);
