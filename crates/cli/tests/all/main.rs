@@ -51,4 +51,5 @@ mod slurm;
 mod sweep;
 mod tables;
 mod usage;
+mod verdicts;
 mod what_if;

@@ -14,6 +14,7 @@ use crate::metric::Metric;
 use crate::recorded::Waits;
 use crate::runner::{Arm, Wanted};
 use crate::trial::Trial;
+use crate::verdict::Mismatch;
 
 /// The columns of the scoreboard.
 pub const METRICS: [Metric; 3] = [Metric::MeanWait, Metric::MaxWait, Metric::Utilization];
@@ -40,6 +41,8 @@ pub struct Scores {
     pub jobs: usize,
     pub own: Option<Score>,
     pub rivals: Vec<Score>,
+    /// Why the script can't be ranked among the rivals, if it can't.
+    pub mismatch: Option<Mismatch>,
     pub longest: Option<LongestWait>,
     /// Each job's wait under the script, in seconds.
     pub waits: Vec<f64>,
@@ -122,6 +125,7 @@ impl Scorer {
         Ok(Scores {
             waits: own.waits.jobs.iter().map(|(_, wait)| wait.as_secs_f64()).collect(),
             own: Some(score(&own)),
+            mismatch: Mismatch::between(&[&baseline.terms], &[&own.terms]),
             longest: LongestWait::of(&own, baseline),
             notes: own.script_notes,
             ..rivals

@@ -252,9 +252,9 @@ impl Check {
         (!self.is_sample).then_some(self.fit)
     }
 
-    /// Whether the replay is meant to stand for the real cluster, but is too far from it for any verdict.
+    /// Whether the replay is too far from the real cluster for any verdict.
     pub fn rules_out_verdicts(&self) -> bool {
-        self.rating() == Some(Fit::Poor) && self.calibrated != Calibrated::Off
+        self.rating() == Some(Fit::Poor)
     }
 
     /// The error to allow for in a predicted mean wait. Only a good fit has one.

@@ -1,7 +1,7 @@
-//! Decides whether one result is better than another. Comparisons, What if and Side by side all call [`judge`].
+//! The one gate for verdicts. Every difference goes through [`judge`], and every search through [`Mismatch::of_search`].
 //!
-//! A verdict depends only on its two sides. It needs [equal terms](Terms), [enough runs](ENOUGH), and a confidence
-//! interval that excludes zero.
+//! Both refuse [unequal terms](Terms) and a replay that fits its trace poorly. A clear difference also needs
+//! [enough runs](ENOUGH), and a confidence interval that excludes zero. It depends only on its two sides.
 
 mod pair;
 mod terms;
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_scheduler::metrics::{self, Better, Paired};
 
 pub use self::pair::Pair;
-pub use self::terms::{IgnoredLimit, Mismatch, Terms};
+pub use self::terms::{Claim, IgnoredLimit, Mismatch, Terms};
 
 /// The minimum number of workloads for a conclusive result.
 pub const ENOUGH: usize = 5;

@@ -36,7 +36,7 @@ pub struct Terms {
     pub timed_out: Vec<JobId>,
     /// The part of those jobs' runtime that they never got, in percent.
     pub cut_off_percent: u64,
-    /// Whether the replay fits the recorded waits poorly, even after an attempt to calibrate it.
+    /// Whether the replay fits the recorded waits poorly, or hasn't been compared with them.
     pub fits_poorly: bool,
 }
 
@@ -64,6 +64,17 @@ pub enum Mismatch {
     TimedOutJobs,
     /// Not a difference: both sides are too far from what the trace recorded.
     PoorFit,
+}
+
+/// What a search says about the value that it ended on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Claim {
+    /// It beats the baseline, which takes equal terms.
+    Best,
+    /// It meets a target. It may do more of the work than the baseline, but none less.
+    Enough,
+    /// It misses a target, or finishes where the baseline was given up on. This holds even if the sides did different work.
+    Outcome,
 }
 
 impl Terms {
@@ -163,8 +174,23 @@ impl Terms {
         {
             Some(Mismatch::TimedOutJobs)
         } else {
-            self.fits_poorly.then_some(Mismatch::PoorFit)
+            (self.fits_poorly || other.fits_poorly).then_some(Mismatch::PoorFit)
         }
+    }
+
+    /// Like [`mismatch`](Self::mismatch), but `other` may get more of the jobs done.
+    fn shortfall(&self, other: &Terms) -> Option<Mismatch> {
+        let is_left_out = |job: &JobId| {
+            [&self.unstarted, &self.unfinished, &self.timed_out]
+                .iter()
+                .any(|jobs| jobs.binary_search(job).is_ok())
+        };
+        let kinds = [
+            (Mismatch::StartedJobs, &other.unstarted),
+            (Mismatch::FinishedJobs, &other.unfinished),
+            (Mismatch::TimedOutJobs, &other.timed_out),
+        ];
+        kinds.into_iter().find(|(_, jobs)| !jobs.iter().all(is_left_out)).map(|(mismatch, _)| mismatch)
     }
 }
 
@@ -195,6 +221,18 @@ impl Mismatch {
     /// How the terms of two sides differ in any of their runs, which are paired by position.
     pub fn between(one: &[&Terms], other: &[&Terms]) -> Option<Mismatch> {
         one.iter().zip(other).filter_map(|(one, other)| one.mismatch(other)).min()
+    }
+
+    /// Why the result of a search can't be given as advice, if it can't. `found` has the runs of the value that it ended on.
+    pub fn of_search(claim: Claim, baseline: &[&Terms], found: &[&Terms]) -> Option<Mismatch> {
+        if baseline.iter().chain(found).any(|terms| terms.fits_poorly) {
+            return Some(Mismatch::PoorFit);
+        }
+        match claim {
+            Claim::Best => Mismatch::between(baseline, found),
+            Claim::Enough => baseline.iter().zip(found).filter_map(|(one, other)| one.shortfall(other)).min(),
+            Claim::Outcome => None,
+        }
     }
 
     /// A short clause that can follow "because".

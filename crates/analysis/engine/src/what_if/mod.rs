@@ -36,6 +36,7 @@ mod question;
 mod recorded;
 mod request;
 mod search;
+mod searched;
 mod services;
 mod teams;
 #[cfg(test)]
@@ -155,7 +156,7 @@ impl Study {
     pub fn expected_replays(&self, question: &Question) -> usize {
         let variants = match question {
             Question::Change(_) => 2,
-            Question::FewestNodes(_) => self.cluster.nodes().max(1).ilog2() as usize + 5,
+            Question::FewestNodes(_) => self.cluster.nodes().max(1).ilog2() as usize + 4,
             Question::LatestScaleUp => services::USUAL_TRIES,
             Question::BestCheckpoint => search::INTERVALS.len() + 1,
         };
@@ -188,11 +189,13 @@ impl Study {
         let (mut study, assumptions) = self.assuming(question)?;
         let check = study.calibrate(question, executor)?;
         let mut answer = match question {
-            Question::Change(change) => study.answer_change(change, is_final, executor),
-            Question::FewestNodes(wait) => search::fewest_nodes(&study, *wait, executor),
-            Question::LatestScaleUp => services::latest_scale_up(&study, executor),
-            Question::BestCheckpoint => search::best_checkpoint(&study, executor),
-        }?;
+            Question::Change(change) => study.answer_change(change, is_final, executor)?,
+            Question::FewestNodes(wait) => {
+                search::fewest_nodes(&study, *wait, executor)?.through_gate(&study)
+            }
+            Question::LatestScaleUp => services::latest_scale_up(&study, executor)?.through_gate(&study),
+            Question::BestCheckpoint => search::best_checkpoint(&study, executor)?.through_gate(&study),
+        };
         answer.notes = [assumptions, answer.notes].concat();
         Ok(match check {
             Some(check) => answer.with_check(self.anonymizer.check(&check)),
@@ -209,11 +212,13 @@ impl Study {
         let changed = self.cluster.changed(change)?;
         let both = self.measure_all(&[&self.cluster, &changed], executor)?;
         let runs = [&both[0][..], &both[1]];
-        let bottleneck = if is_final { self.bottleneck(change, &changed, runs, executor)? } else { None };
+        // What holds back a replay that fits poorly isn't what held back the real cluster.
+        let may_advise = is_final && self.allows_verdicts;
+        let bottleneck = if may_advise { self.bottleneck(change, &changed, runs, executor)? } else { None };
         let mut answer = Answer { bottleneck, ..conclusion::of_change(self, change, &changed, runs) };
         // Give advice for the changed cluster, or for the baseline if the change turns failures off.
         let side = usize::from(changed.conditions.reliability.has_failures());
-        if is_final
+        if may_advise
             && let Some(advice) = self.advice([&self.cluster, &changed][side], runs[side], executor)?
         {
             answer.detail = format!("{} {advice}", answer.detail);

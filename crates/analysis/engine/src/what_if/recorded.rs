@@ -7,7 +7,7 @@ use switchyard_workload::Workload;
 
 use super::answer::Answer;
 use super::{Cluster, Executor, Jobs, Question, Study};
-use crate::recorded::{Calibrated, Calibration, Ceiling, Check, Fit, History, Waits};
+use crate::recorded::{Calibrated, Calibration, Ceiling, Check, History, Waits};
 use crate::runner::{self, Arm, Wanted};
 
 /// What a study's trace recorded.
@@ -99,8 +99,6 @@ impl Answer {
     pub(super) fn with_check(mut self, check: Check) -> Answer {
         let finding = self.finding().to_owned();
         self.caveats = check.warning().into_iter().chain(self.caveats).collect();
-        // What limits such a replay isn't what limited the real cluster.
-        self.bottleneck.take_if(|_| check.rating() == Some(Fit::Poor));
         self.notes.extend(check.slices_note());
         self.check = Some(check);
         if self.is_calibrated() {

@@ -1,8 +1,7 @@
 //! Searches for the fewest nodes that meet a wait target, and for the best checkpoint interval.
 //!
 //! The search for nodes assumes that more nodes never lengthen the wait. It skips sizes at which a job can no longer
-//! start or a run is stopped, and gives up at eight times the current size. Only the part of each job's wait that
-//! more nodes can remove counts toward the target. The best interval is the one with the
+//! start or a run is stopped, and gives up at eight times the current size. The best interval is the one with the
 //! shortest training time, or with the fewest wasted GPU-hours if there is no training run. If the cluster has no
 //! failure rate, this search assumes that of Meta's RSC-1 and says so.
 //!
@@ -15,8 +14,7 @@ use std::collections::BTreeMap;
 
 use switchyard_format::{count, counted};
 use switchyard_inputs::{Error, refuse};
-use switchyard_model::{CollectTree, JobId, SimDuration};
-use switchyard_scheduler::metrics::TimeStats;
+use switchyard_model::SimDuration;
 use switchyard_settings::MOST_NODES;
 
 use super::answer::{Answer, Curve, Point, cost_metric, mean};
@@ -26,122 +24,56 @@ use super::conclusion::of_change;
 use super::failures::why_unfinished;
 use super::measure::{cost_of, mean_of};
 use super::question::Change;
+use super::searched::Searched;
 use super::words::{rounded, with_dollars};
-use super::{Cluster, Executor, Study};
+use super::{Executor, Study};
 use crate::metric::Metric;
-use crate::replay::has_teams;
-use crate::runner::{self, Arm, Wanted};
 use crate::trial::Trial;
-use crate::verdict::{ENOUGH, Mismatch};
+use crate::verdict::{Claim, ENOUGH, Mismatch};
 
 /// The checkpoint intervals that are tried, in minutes.
 pub(super) const INTERVALS: [u64; 10] = [5, 10, 20, 30, 60, 120, 180, 240, 480, 1_440];
 /// The search for nodes gives up at this many times the cluster's size.
 const MOST_GROWTH: u32 = 8;
 
-/// Each job's wait in each run.
-type JobWaits = Vec<BTreeMap<JobId, SimDuration>>;
+/// More nodes have stopped helping once the wait is within this factor of that on the largest size.
+const PLATEAU: f64 = 1.05;
 
 struct NodeSearch<'a> {
     study: &'a Study,
     target: f64,
-    /// The waits that no number of nodes removes, if there are any.
-    floor: Option<JobWaits>,
-    /// `None` for a size that the cluster can't have.
-    tried: BTreeMap<u32, Option<Size>>,
+    /// The runs on each number of nodes, or `None` for a size that the cluster can't have.
+    tried: BTreeMap<u32, Option<Vec<Trial>>>,
 }
 
-/// The results on one number of nodes.
-struct Size {
-    runs: Vec<Trial>,
-    /// For each run, the 95th percentile of the waits above the floor.
-    waits: Vec<f64>,
-}
-
-impl Size {
-    fn wait(&self) -> f64 {
-        mean(&self.waits, |wait| *wait)
-    }
-}
-
-fn with_waits(
-    study: &Study,
-    cluster: &Cluster,
-    waits: bool,
-    executor: Executor<'_>,
-) -> Result<Vec<Trial>, Error> {
-    let wanted = Wanted { teams: has_teams([&cluster.policy]), waits, ..Wanted::default() };
-    Ok(runner::run(&[Arm::Cluster { study, cluster }], study.seeds.len(), &|_| wanted, executor)?.remove(0))
-}
-
-fn largest_size(study: &Study) -> u32 {
-    study.cluster.nodes().saturating_mul(MOST_GROWTH).min(MOST_NODES)
-}
-
-/// The waits on a cluster so large that doubling it no longer helps. Holds, dependencies, outages and limits cause them.
-fn floor_of(study: &Study, executor: Executor<'_>) -> Result<Option<JobWaits>, Error> {
-    let mut measure = |nodes: u32, waits: bool| {
-        let cluster = study.cluster.changed(&Change::Nodes(nodes)).ok();
-        let runs = cluster.map(|cluster| with_waits(study, &cluster, waits, executor));
-        Ok::<_, Error>(runs.transpose()?.filter(|runs| stopped(runs) == 0))
-    };
-    let most = largest_size(study).min(MOST_NODES / 2);
-    let wait = measure(most, false)?.map_or(0.0, |runs| mean_of(Metric::MeanWait, &runs));
-    if wait < 1.0 {
-        return Ok(None);
-    }
-    let doubled = measure(2 * most, true)?.filter(|runs| mean_of(Metric::MeanWait, runs) > 0.95 * wait);
-    Ok(doubled.map(|runs| runs.into_iter().map(|run| run.waits.jobs.into_iter().collect_tree()).collect()))
+fn tail_wait(runs: &[Trial]) -> f64 {
+    mean_of(Metric::P95Wait, runs)
 }
 
 impl NodeSearch<'_> {
-    fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Size, Error> {
-        let mut runs = with_waits(self.study, cluster, self.floor.is_some(), executor)?;
-        let metric = Metric::P95Wait;
-        let wait = |(index, run): (usize, &mut Trial)| {
-            let Some(floor) = &self.floor else { return run.value(metric) };
-            let above = |(job, wait): (JobId, SimDuration)| {
-                wait - floor[index].get(&job).copied().unwrap_or_default()
-            };
-            TimeStats::of(std::mem::take(&mut run.waits.jobs).into_iter().map(above)).p95_secs
-        };
-        Ok(Size { waits: runs.iter_mut().enumerate().map(wait).collect(), runs })
-    }
-
-    /// The results on this many nodes, unless a run was stopped, started no job, or leaves out jobs that the baseline runs.
-    fn size(&self, nodes: u32) -> Option<&Size> {
-        let never = |size: &Size| mean(&size.runs, |run| run.unschedulable() as f64);
+    /// The runs on this many nodes, unless one was stopped, started no job, or leaves out jobs that the baseline runs.
+    fn size(&self, nodes: u32) -> Option<&[Trial]> {
+        let never = |runs: &[Trial]| mean(runs, |run| run.unschedulable() as f64);
         let baseline = self.tried.get(&self.study.cluster.nodes())?.as_ref()?;
-        self.tried.get(&nodes)?.as_ref().filter(|size| {
-            stopped(&size.runs) == 0
-                && size.runs.iter().all(Trial::has_waits)
-                && never(size) <= never(baseline)
+        self.tried.get(&nodes)?.as_deref().filter(|runs| {
+            stopped(runs) == 0 && runs.iter().all(Trial::has_waits) && never(runs) <= never(baseline)
         })
     }
 
     fn meets_target(&mut self, nodes: u32, executor: Executor<'_>) -> Result<bool, Error> {
         if !self.tried.contains_key(&nodes) {
             let cluster = self.study.cluster.changed(&Change::Nodes(nodes)).ok();
-            let size = cluster.map(|cluster| self.measure(&cluster, executor)).transpose()?;
-            self.tried.insert(nodes, size);
+            self.tried
+                .insert(nodes, cluster.map(|cluster| self.study.measure(&cluster, executor)).transpose()?);
         }
-        Ok(self.size(nodes).is_some_and(|size| size.wait() <= self.target))
-    }
-
-    /// Says what the floor leaves out, if there is one.
-    fn floor_clause(&self) -> Option<String> {
-        let waits = TimeStats::of(self.floor.as_ref()?.iter().flat_map(BTreeMap::values).copied());
-        Some(format!(
-            ", apart from an average of {} that no cluster size removes, such as holds, dependencies and limits",
-            rounded(waits.mean_secs)
-        ))
+        Ok(self.size(nodes).is_some_and(|runs| tail_wait(runs) <= self.target))
     }
 
     /// Steps away from the current size in growing strides, then bisects. Small clusters have long queues and replay slowly,
     /// so it tries none that is far below the answer.
     fn find(&mut self, executor: Executor<'_>) -> Result<Option<u32>, Error> {
         let now = self.study.cluster.nodes();
-        let most = largest_size(self.study);
+        let most = now.saturating_mul(MOST_GROWTH).min(MOST_NODES);
         let (mut too_few, mut enough, mut stride) = (now, now, now.div_ceil(8));
         if self.meets_target(now, executor)? {
             while too_few > 0 && self.meets_target(too_few, executor)? {
@@ -173,24 +105,22 @@ pub(super) fn fewest_nodes(
     study: &Study,
     wait: SimDuration,
     executor: Executor<'_>,
-) -> Result<Answer, Error> {
+) -> Result<Searched, Error> {
     let (now, target) = (study.cluster.nodes(), wait.as_secs_f64());
-    let mut search = NodeSearch { study, target, floor: floor_of(study, executor)?, tried: BTreeMap::new() };
-    let current = search.measure(&study.cluster, executor)?;
-    let baseline = current.runs.clone();
+    let baseline = study.measure(&study.cluster, executor)?;
     if baseline.iter().any(|run| run.is_cut_off() && run.period_secs() <= target) {
         return refuse!(
             "the runs stop before any job could wait {wait}; let them run longer, or choose a lower target"
         );
     }
-    search.tried.insert(now, Some(current));
+    let mut search = NodeSearch { study, target, tried: BTreeMap::from([(now, Some(baseline.clone()))]) };
     let found = search.find(executor)?;
     let sizes: Vec<_> =
         search.tried.keys().filter_map(|nodes| Some((*nodes, search.size(*nodes)?))).collect();
-    let point = |(nodes, size): &(u32, &Size)| Point {
+    let point = |(nodes, runs): &(u32, &[Trial])| Point {
         setting: f64::from(*nodes),
         label: switchyard_format::grouped((*nodes).into()),
-        value: size.wait(),
+        value: tail_wait(runs),
         value_usd: None,
     };
     let chosen = sizes.iter().position(|(nodes, _)| Some(*nodes) == found);
@@ -203,11 +133,32 @@ pub(super) fn fewest_nodes(
         chosen,
         target: Some(target),
     };
-    let Some(&(nodes, Size { runs, waits })) = chosen.map(|index| &sizes[index]) else {
-        let (most, runs) = sizes.last().map_or((now, &baseline), |(nodes, size)| (*nodes, &size.runs));
+    let searched = |claim, runs: &[Trial], answer| Searched {
+        noun: "size",
+        claim,
+        runs: [baseline.clone(), runs.to_vec()],
+        answer,
+    };
+    let Some(&(nodes, runs)) = chosen.map(|index| &sizes[index]) else {
+        let (most, runs) = sizes.last().copied().unwrap_or((now, &baseline));
+        let is_level = |(_, other): &&(u32, &[Trial])| tail_wait(other) <= PLATEAU * tail_wait(runs);
+        // Waits also level off where the runs are stopped.
+        let plateau = sizes.iter().rev().take_while(is_level).last();
+        let plateau =
+            plateau.filter(|(nodes, runs)| *nodes <= most / 2 && !runs.iter().any(Trial::is_cut_off));
+        let (finding, detail) = match plateau {
+            Some((nodes, _)) => (
+                format!("No cluster size keeps the {} under {wait}.", metric.name()),
+                format!("It stays near {} from {} up.", rounded(tail_wait(runs)), count(*nodes, "node")),
+            ),
+            None => (
+                format!("Even {} can't keep the {} under {wait}.", count(most, "node"), metric.name()),
+                "The search stops at that size. Try a higher wait time target or a different change."
+                    .to_owned(),
+            ),
+        };
         let answer = Answer {
-            detail: "The search stops at that size. Try a higher wait time target or a different change."
-                .to_owned(),
+            detail,
             bottleneck: match stopped(runs) {
                 0 => study.blocking_rule(&study.cluster.resized(most)?, runs, executor)?,
                 _ => {
@@ -218,11 +169,10 @@ pub(super) fn fewest_nodes(
             curve: Some(curve),
             ..Answer::about(study, [&baseline, runs])
         };
-        let finding = format!("Even {} can't keep the {} under {wait}.", count(most, "node"), metric.name());
-        return Ok(answer.with_headline(finding));
+        return Ok(searched(Claim::Outcome, runs, answer.with_headline(finding)));
     };
     let change = Change::Nodes(nodes);
-    let met = waits.iter().filter(|wait| **wait <= target).count();
+    let met = runs.iter().filter(|run| run.value(metric) <= target).count();
     let relative = match nodes.abs_diff(now) {
         0 => "That is the current size".to_owned(),
         difference => format!(
@@ -239,15 +189,11 @@ pub(super) fn fewest_nodes(
         curve: Some(curve),
         ..of_change(study, &change, &changed, [&baseline, runs])
     };
-    Ok(answer.with_headline(format!(
-        "It takes {} to keep the {} under {wait}{}.",
-        count(nodes, "node"),
-        metric.name(),
-        search.floor_clause().unwrap_or_default()
-    )))
+    let finding = format!("It takes {} to keep the {} under {wait}.", count(nodes, "node"), metric.name());
+    Ok(searched(Claim::Enough, runs, answer.with_headline(finding)))
 }
 
-pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<Answer, Error> {
+pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<Searched, Error> {
     let reliability = &study.cluster.conditions.reliability;
     if reliability.checkpoint_write.is_zero() {
         return refuse!(
@@ -341,13 +287,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     let is_within_noise = stopped(&baseline) == 0
         && reliability.checkpoint != Some(*interval)
         && Bar::of(metric, &baseline, runs).is_noise;
-    // A baseline that was given up on loses to any interval that finishes.
-    let is_refused = answer.mismatch.is_some() && stopped(&baseline) == 0;
     let finding = match metric {
-        _ if is_refused => {
-            detail = format!("For reference, a checkpoint every {interval} did best. {young}");
-            "No interval can be recommended.".to_owned()
-        }
         _ if without.is_some() => {
             detail = format!(
                 "In these runs, writing checkpoints costs more than the work that they save. Without them, the {} is {value}.",
@@ -379,10 +319,17 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             key: metric.key().to_owned(),
             metric,
             points: tried.iter().map(point).collect(),
-            chosen: (!is_refused && (!writes || without.is_none())).then_some(best),
+            chosen: (!writes || without.is_none()).then_some(best),
             target: None,
         }),
         ..answer
     };
-    Ok(answer.with_headline(finding))
+    // A baseline that was given up on loses to any interval that finishes.
+    let claim = if stopped(&baseline) == 0 { Claim::Best } else { Claim::Outcome };
+    Ok(Searched {
+        noun: "interval",
+        claim,
+        runs: [baseline, runs.clone()],
+        answer: answer.with_headline(finding),
+    })
 }

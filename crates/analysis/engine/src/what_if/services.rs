@@ -21,12 +21,14 @@ use super::conclusion::of_change;
 use super::labels::label;
 use super::measure::{mean_of, price_of};
 use super::question::Change;
+use super::searched::Searched;
 use super::words::{amount, rounded};
 use super::{Executor, Study};
 use crate::cluster::Cluster;
 use crate::metric::Metric;
 use crate::services::SERVED_TARGET;
 use crate::trial::Trial;
+use crate::verdict::Claim;
 
 /// What an answer about services shows.
 pub(super) const METRICS: [Metric; 5] = [
@@ -220,7 +222,7 @@ impl EarlySearch<'_> {
 }
 
 /// Searches for the least that all services must scale up early to serve [`SERVED_TARGET`] of their demand.
-pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<Answer, Error> {
+pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<Searched, Error> {
     let mut search = EarlySearch { study, tried: Vec::new() };
     let found = search.find(executor)?;
     let known = search.tried.iter().find(|(early, _)| Some(minutes(*early)) == study.cluster.early());
@@ -246,6 +248,8 @@ pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<A
         .ok_or_else(|| Error::Usage(NO_SERVICE.to_owned()))?;
     let (change, target) = (Change::Early(minutes(*early)), Metric::Served.text(SERVED_TARGET));
     let changed = study.cluster.changed(&change)?;
+    let searched =
+        |claim, answer| Searched { noun: "lead time", claim, runs: [baseline.clone(), runs.clone()], answer };
     if found.is_none() {
         let answer = Answer {
             detail: format!("Even scaling up a day early serves only {}.", served(runs)),
@@ -254,7 +258,8 @@ pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<A
             curve,
             ..Answer::about(study, [&baseline, runs])
         };
-        return Ok(answer.with_headline(format!("No scale-up is early enough to serve {target} of demand.")));
+        let finding = format!("No scale-up is early enough to serve {target} of demand.");
+        return Ok(searched(Claim::Outcome, answer.with_headline(finding)));
     }
     let met = runs.iter().filter(|run| run.value(Metric::Served) >= SERVED_TARGET).count();
     let detail = format!(
@@ -265,10 +270,11 @@ pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<A
         gpu_hours(Metric::LostByTraining, runs),
     );
     let answer = Answer { detail, curve, ..of_change(study, &change, &changed, [&baseline, runs]) };
-    Ok(answer.with_headline(match early {
+    let finding = match early {
         0 => format!("There is no need to scale up early to serve {target} of demand."),
         _ => format!("Scale up {} early to serve {target} of demand.", minutes(*early)),
-    }))
+    };
+    Ok(searched(Claim::Enough, answer.with_headline(finding)))
 }
 
 /// Why `cluster` misses the target although its services scale up a day early.

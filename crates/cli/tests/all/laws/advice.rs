@@ -65,10 +65,6 @@ fn the_advised_number_of_nodes_meets_the_target() {
         case.draw_pair(|setting| !["load", "seed", "failure-seed"].contains(&setting.key));
         let answer =
             case.ask("p95-wait=20min").filter(|answer| !answer["notes"].to_string().contains("--segment"))?;
-        // The target doesn't cover waits that more nodes can't remove, such as those for a team's limit.
-        if answer["headline"].as_str()?.contains("no cluster size removes") {
-            return None;
-        }
         follow(case, &format!("With {}", answer["change"].as_str()?));
         assert!(number(&case.replay().unwrap()["p95_wait_s"]) <= 1_200.0);
         Some(())

@@ -108,7 +108,7 @@ fn no_checkpoint_interval_wins_if_other_jobs_finish() {
     let answer = case.set("policy", "easy").ask("checkpoint=best").unwrap();
     assert!(answer["curve"].is_object() && answer["curve"]["chosen"].is_null());
     assert_eq!(answer["mismatch"], "finished_jobs");
-    insta::assert_snapshot!(answer["headline"].as_str().unwrap(), @"No interval can be recommended. The two sides can't be compared, because 4 jobs finished with the change but not in the baseline. Runs were stopped after 1.1 h, before all jobs had finished. Before the change, no job finished.");
+    insta::assert_snapshot!(answer["headline"].as_str().unwrap(), @"No interval can be recommended, because different jobs finished. Runs were stopped after 1.1 h, before all jobs had finished. Before the change, no job finished.");
 }
 
 #[test]

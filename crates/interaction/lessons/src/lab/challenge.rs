@@ -131,9 +131,12 @@ impl Challenge {
         let mut results: Vec<String> = bounds.iter().map(result).collect();
         results.extend(lacks_schedule.then(|| "no schedule function".to_owned()));
         results.extend(mistake.map(str::to_owned));
+        results
+            .extend(scores.mismatch.map(|mismatch| format!("not comparable because {}", mismatch.reason())));
         Grade {
             is_met: !lacks_schedule
                 && mistake.is_none()
+                && scores.mismatch.is_none()
                 && bounds.iter().all(|&(index, most)| own[index] <= most),
             text: results.join(", "),
             notes: scores.notes.clone(),

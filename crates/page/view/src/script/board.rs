@@ -101,15 +101,18 @@ impl ScriptState {
             };
             METRICS.iter().enumerate().map(cell).collect()
         };
+        let is_comparable = self.scores.as_ref().is_none_or(|scores| scores.mismatch.is_none());
         let note = match own {
             _ if self.scoring.as_ref().is_some_and(|(candidate, _)| candidate.script.is_some()) => "Scoring…",
             None => "Not run yet",
             Some(_) if self.failure.is_some() => "Previous run",
+            Some(_) if !is_comparable => "Not comparable",
             Some(_) => "",
         };
         let kind = if is_stale || own.is_none() { "yours stale" } else { "yours" };
-        let mut rows =
-            vec![json!({ "name": "Yours", "note": note, "kind": kind, "cells": cells(own, !is_stale) })];
+        let mut rows = vec![
+            json!({ "name": "Yours", "note": note, "kind": kind, "cells": cells(own, !is_stale && is_comparable) }),
+        ];
         let against = self.challenge.as_ref().map_or(RIVALS[BASELINE].0, |challenge| &challenge.against);
         for (index, (name, title)) in RIVALS.into_iter().enumerate() {
             let kind = if name == against { "baseline" } else { "" };

@@ -34,16 +34,12 @@ fn two_at_a_time() -> Workload {
 fn an_answer_comes_with_and_without_the_limit() {
     let study = study_of(two_at_a_time(), plain(2));
     let answer = ask(&study, "nodes=+2");
-    insta::assert_snapshot!(answer.headline, @"With 2 more nodes (+100% GPUs), the mean wait stays at 2.3 h. That assumes a limit of 2 GPUs for user ann, which the trace suggests. Without it, the mean wait stays at 0 s.");
+    insta::assert_snapshot!(answer.headline, @"With 2 more nodes (+100% GPUs), the mean wait stays at 2.3 h. That assumes a limit of 2 GPUs for user ann, which the trace suggests. Without it, there is no verdict.");
     assert_eq!(
         answer.with_inferred_limits.unwrap().bars[0].values.map(|mean| (13.0 * mean).round()),
         [30.0 * 3_600.0; 2]
     );
-    assert!(
-        ask(&study, "p95-wait=1h")
-            .headline
-            .contains("apart from an average of 2.3 h that no cluster size removes")
-    );
+    assert!(ask(&study, "p95-wait=1h").with_inferred_limits.unwrap().change.is_none());
 }
 
 #[test]

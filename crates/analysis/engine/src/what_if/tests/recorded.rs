@@ -21,7 +21,7 @@ fn study(outage_hours: u64, calibrates: bool) -> Study {
 #[test]
 fn a_poor_fit_is_in_the_headline_with_the_missing_input() {
     let answer = ask(&study(20, false), "nodes=+1");
-    insta::assert_snapshot!(answer.headline, @"With 1 more node (+100% GPUs), the mean wait drops from 30 min to 0 s. The replay fits the trace poorly. Jobs really waited 2.5 h on average, but 30 min in the replay. The likeliest missing input is the cluster's outages and reservations.");
+    insta::assert_snapshot!(answer.headline, @"With 1 more node (+100% GPUs), there is no verdict. The replay fits the trace poorly. Jobs really waited 2.5 h on average, but 30 min in the replay. The likeliest missing input is the cluster's outages and reservations.");
     assert!(answer.to_string().contains("The trace recorded a mean wait of 2.5 h"), "{answer}");
 
     assert!(ask(&study(20, false), "p95-wait=1min").headline.contains("fits the trace poorly"));

@@ -213,7 +213,8 @@ fn quotas_and_limits_are_named_as_the_bottleneck() {
     limited.site.qos = vec![Qos { name: "normal".into(), limits, ..Qos::default() }];
     let study = study_of(limited, &csv, 1);
     insta::assert_snapshot!(ask(&study, "nodes=+4").bottleneck.unwrap(), @"QOS and account limits are the bottleneck: jobs never use more than 16 of the 48 GPUs. Without them, the mean wait would be 0 s instead of 1 h.");
-    assert!(ask(&study, "p95-wait=1min").headline.contains("no cluster size removes"));
+    let search = ask(&study, "p95-wait=1min");
+    insta::assert_snapshot!(format!("{} {}", search.headline, search.detail), @"No cluster size keeps the 95th percentile wait under 1 min. It stays near 2 h from 2 nodes up.");
 
     let queued = Cluster { policy: Policy::named("kueue").unwrap(), ..plain(2) };
     let Ok(Question::Change(teams)) = "team=a=16+0".parse() else { unreachable!() };

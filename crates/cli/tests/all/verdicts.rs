@@ -1,0 +1,64 @@
+//! No winner, size or advice comes from a replay that can't support it, and a summary shows what got much worse.
+#![allow(clippy::unwrap_used)]
+
+use serde_json::Value;
+
+use crate::common::{figures, file};
+
+const NODES: [&str; 6] = ["--nodes", "4", "--cpus", "16", "--gpus", "4"];
+
+fn ask(trace: &str, more: &[&str]) -> Value {
+    figures(&[&["compare", trace], &NODES[..], more].concat())
+}
+
+/// Three jobs at a time on four nodes never wait in a replay, but these waited for eight hours.
+fn poor_fit() -> String {
+    let row = |job: u32| format!("{},1h,8h,1,4\n", job / 3 * 7_200);
+    file("poor-fit.csv", &format!("submit,runtime,wait,nodes,gpus\n{}", (0..30).map(row).collect::<String>()))
+}
+
+#[test]
+fn a_poor_fit_gets_no_verdict_with_or_without_calibration() {
+    let trace = poor_fit();
+    for calibrate in ["--calibrate=off", "--calibrate=on"] {
+        let what_if = |question| {
+            ask(&trace, &["--policy", "easy", calibrate, "--checkpoint-write", "1min", "--what-if", question])
+        };
+        let fewer = what_if("nodes=-2");
+        if fewer["recorded"]["fit"] != "poor" {
+            assert_eq!(calibrate, "--calibrate=on", "only inferred holds can explain these waits");
+            continue;
+        }
+        assert_eq!((&fewer["mismatch"], &fewer["bars"][0]["is_clear"]), (&"poor_fit".into(), &false.into()));
+        assert!(fewer["bars"][0]["values"][1].as_f64() > Some(0.0), "the numbers are still there");
+        for search in ["p95-wait=20min", "checkpoint=best"] {
+            let answer = what_if(search);
+            assert_eq!(answer["mismatch"], "poor_fit", "{search}");
+            assert!(answer["change"].is_null() && answer["curve"]["chosen"].is_null(), "{search}");
+            assert!(answer["curve"]["points"].as_array().unwrap().len() > 1, "{search}");
+        }
+        let policies = ask(&trace, &["--policies", "easy,easy+order=shortest", calibrate]);
+        assert_eq!(policies["figures"][0]["policies"][1]["mismatch"], "poor_fit");
+    }
+}
+
+/// In each chain, the third job waits two hours for the other two, on any number of nodes.
+#[test]
+fn a_target_that_dependencies_rule_out_gets_no_size() {
+    let row = |id: u32| {
+        let after = if id % 3 == 1 { String::new() } else { format!("afterok:{}", id - 1) };
+        let (start, end) = ((id - 1) % 3, (id - 1) % 3 + 1);
+        format!("{id}|2026-03-01T00:00:00|2026-03-01T0{start}:00:00|2026-03-01T0{end}:00:00|02:00:00|1|4|COMPLETED|sbatch --dependency={after} a.sh\n")
+            .replace("--dependency= ", "")
+    };
+    let header = "JobID|Submit|Start|End|Timelimit|NNodes|NCPUS|State|SubmitLine";
+    let trace = file("chains.txt", &format!("{header}\n{}", (1..=6).map(row).collect::<String>()));
+    let answer = ask(&trace, &["--policy", "easy", "--what-if", "p95-wait=20min"]);
+    insta::assert_snapshot!(answer["headline"], @r#""No cluster size keeps the 95th percentile wait under 20 min.""#);
+    assert!(answer["curve"]["chosen"].is_null());
+    let points = answer["curve"]["points"].as_array().unwrap();
+    assert!(
+        points.iter().all(|point| (point["value"].as_f64().unwrap() - 7_200.0).abs() < 120.0),
+        "{points:?}"
+    );
+}
