@@ -62,3 +62,16 @@ fn a_target_that_dependencies_rule_out_gets_no_size() {
         "{points:?}"
     );
 }
+
+/// Team y's jobs evict x's ten-hour job every nine hours, so it keeps starting over.
+#[test]
+fn an_eviction_that_shortens_the_waits_shows_the_completion_time() {
+    let short: String = (1..=8).map(|job| format!("{},10min,y,4\n", job * 9 * 3_600)).collect();
+    let trace = file("evictions.csv", &format!("submit,runtime,account,gpus\n0,10h,x,4\n{short}"));
+    let cluster = ["--nodes", "1", "--cpus", "16", "--gpus", "4", "--policy", "kueue", "--team", "x=0,y=4"];
+    let answer = figures(&[&["compare", &trace, "--what-if", "reclaim=on"], &cluster[..]].concat());
+    let worse = answer["worse"].as_array().unwrap();
+    let completion = &worse.iter().find(|bar| bar["metric_id"] == "mean_completion_s").unwrap()["values"];
+    assert!(completion[1].as_f64().unwrap() > 5.0 * completion[0].as_f64().unwrap(), "{completion}");
+    assert!(answer["headline"].as_str().unwrap().contains("the mean completion time rises"));
+}

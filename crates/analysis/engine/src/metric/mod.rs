@@ -30,6 +30,8 @@ pub enum Place {
     Sweep,
     /// Every What if answer in which the metric gets worse. Earlier positions are preferred as the trade-off.
     WhatIf,
+    /// A What if answer in which the metric gets much worse.
+    MuchWorse,
 }
 
 /// What a key of a JSON result means.

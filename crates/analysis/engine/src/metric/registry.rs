@@ -104,10 +104,10 @@ metrics! {
     MeanWaitOfAllJobs: "mean_wait_of_all_jobs_s", "mean wait of all jobs", Seconds, Lower, [],
         "Like the mean wait so far, but a job that ended without starting counts too, with the time until its end. Labs show it.",
         measured_elsewhere;
-    MeanCompletion: "mean_completion_s", "mean completion time", Seconds, Lower, [Export 16, ReplayTable 4, Comparison 8, Sweep 1],
+    MeanCompletion: "mean_completion_s", "mean completion time", Seconds, Lower, [Export 16, ReplayTable 4, Comparison 8, Sweep 1, MuchWorse 1],
         "The mean time from a job's submission to the end of its last attempt (JCT), for the jobs that finished.",
         |trial| Some(trial.completion?.mean_secs);
-    P95Completion: "p95_completion_s", "95th percentile completion time", Seconds, Lower, [Export 17, ReplayTable 5, Comparison 9, Sweep 2],
+    P95Completion: "p95_completion_s", "95th percentile completion time", Seconds, Lower, [Export 17, ReplayTable 5, Comparison 9, Sweep 2, MuchWorse 2],
         "For 95% of the jobs that finished, the time from submission to the last end is this long or less.",
         |trial| Some(trial.completion?.p95_secs);
     P99Completion: "p99_completion_s", "99th percentile completion time", Seconds, Lower, [Export 18, ReplayTable 6, Comparison 10, Sweep 3],
@@ -162,7 +162,7 @@ metrics! {
     SizeWaitCorrelation: "size_wait_rho", "correlation of size with wait", Ratio, Lower, [Comparison 18],
         "Spearman's rank correlation between a job's GPUs and its wait. Neither direction is better in itself.",
         |trial| trial.packing?.size_wait_rho;
-    Makespan: "makespan_s", "makespan", Seconds, Lower, [],
+    Makespan: "makespan_s", "makespan", Seconds, Lower, [MuchWorse 3],
         "The time from the first submission to the last end.",
         |trial| Some(trial.summary.makespan_secs);
     Stranded: "stranded_gang_gpu_h", "stranded", Counted("GPU-h"), Lower, [],

@@ -5,7 +5,8 @@
 //! - **Caveats:** `caveats`. That the replay fits the trace poorly, that holds make up most of the wait, that a run
 //!   was stopped early, that a side has a load of 100% or more, or that a setting isn't modeled.
 //! - **What got worse:** `worse`. Each of training time, mean, 95th percentile and maximum wait, wasted GPU-hours,
-//!   capacity out of service and utilization that got worse. With five runs or more, differences within the noise
+//!   capacity out of service and utilization that got worse. Completion times, slowdown, makespan and goodput are
+//!   listed if they got at least half worse while no time in `bars` did. With five runs or more, differences within the noise
 //!   are left out.
 //! - **Recorded waits:** `recorded`. For a trace that has them, how close the baseline is to what really happened.
 //!   A poor fit is the first caveat.

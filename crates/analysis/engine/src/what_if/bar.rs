@@ -110,6 +110,12 @@ impl Bar {
         !self.is_noise && !self.is_better() && self.differs()
     }
 
+    /// Whether it gets worse by at least half of the better value.
+    pub(super) fn is_much_worse(&self) -> bool {
+        let [before, after] = self.values;
+        self.is_worse() && before.max(after) >= 1.5 * before.min(after)
+    }
+
     /// `the mean wait drops from 20 min to 2 min`.
     pub(super) fn movement(&self) -> String {
         let noun = match self.metric {

@@ -104,6 +104,9 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let mismatch = Mismatch::between(&terms[0], &terms[1]);
     // Downtime doesn't depend on the jobs, and a side that was given up on can only be worse than it looks.
     worse.retain(|bar| bar.metric == Metric::Down || mismatch.is_none() || !is_complete);
+    // The finding about a fixed split says what sharing does, so a cost of the split would read as one of sharing.
+    let has_costs = mismatch.is_none() && is_complete && *change != Change::FixedSplit;
+    let hidden = if has_costs { hidden_costs(&bars, runs) } else { Vec::new() };
     let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
 
     let opening = opening(study, change, changed);
@@ -173,9 +176,24 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
         let why = mismatch.explain([&terms[0], &terms[1]], ["in the baseline", "with the change"]);
         answer.caveats.insert(0, format!("The two sides can't be compared, because {why}."));
     }
+    let link = if answer.bars.first().is_some_and(Bar::is_worse) { "Also" } else { "However" };
+    answer.caveats.splice(..0, hidden.first().map(|bar| format!("{link}, {}.", bar.movement())));
+    answer.worse.extend(hidden);
     answer.caveats.extend(services::caveat(change, &answer.bars, runs));
     answer.caveats.extend(cost_on_other_hardware(sides, runs));
     answer.with_headline(finding)
+}
+
+/// The metrics that get much worse, unless one of the `bars` rises enough to account for that. Evictions, for one, can shorten
+/// the waits while jobs end days later.
+fn hidden_costs(bars: &[Bar], runs: [&[Trial]; 2]) -> Vec<Bar> {
+    let rise = |bar: &Bar| bar.values[1] - bar.values[0];
+    let shown = bars.iter().filter(|bar| bar.metric.unit() == MetricUnit::Seconds && bar.is_much_worse());
+    let shown = shown.map(rise).fold(0.0, f64::max);
+    let applies = |metric: &Metric| runs.into_iter().flatten().all(|run| metric.of(run).is_some());
+    let all = Metric::shown_in(Place::MuchWorse).into_iter().filter(applies);
+    let all = all.map(|metric| Bar::of(metric, runs[0], runs[1]));
+    all.filter(|bar| bar.is_much_worse() && rise(bar) > 2.0 * shown).collect()
 }
 
 /// What the same jobs cost on each kind of hardware, or how to find that out.
