@@ -221,8 +221,9 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>, output: Option<&Output>) -> Result<()
         };
         let wanted = Wanted { metrics: args.metrics, teams: experiment.run.has_teams, ..Wanted::default() };
         let (variant, workloads) = (&point.variant, std::slice::from_ref(replicate));
-        let trial =
+        let mut trial =
             Arm::Policy { experiment, variant, workloads, footing: &plan.footing }.trial(0, wanted)?;
+        trial.drop_partial_times();
         let (row, given_up) = (
             plan.row(run, &trial),
             switchyard_engine::notes::one_given_up(trial.stopped).map(|why| (run, why)),
@@ -254,7 +255,7 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>, output: Option<&Output>) -> Result<()
     }
     if let Some((run, jobs, first)) = refused {
         show::say(&format!(
-            "Jobs that never started are excluded from the metrics and counted in the never_started column. Run {run} has {jobs}, including {first}"
+            "The never_started column counts the jobs that never started. If the cluster or the policy refused any, that row's wait and completion columns are empty. Run {run} has {jobs}, including {first}"
         ));
     }
     Ok(())

@@ -37,8 +37,12 @@ fn clusters_vary_alone_and_together_with_policies() {
         let (nodes, cpus, policy) = (&of("nodes")[row], &of("cpus")[row], &of("policy")[row]);
         let alone = ["--nodes", nodes, "--cpus", cpus, "--policy", policy, "--metrics"];
         let alone = figures(&[&["replay"], &lab[..], &alone].concat());
-        for figure in ["mean_wait_s", "utilisation", "gpu_utilisation"] {
+        for figure in ["cpu_utilization", "gpu_utilization"] {
             near(&of(figure)[row], &alone[figure]);
+        }
+        match &*of("never_started")[row] {
+            "0" => near(&of("mean_wait_s")[row], &alone["mean_wait_s"]),
+            _ => assert_eq!(of("mean_wait_s")[row], ""),
         }
         near(&of("metric_idle_cpus")[row], &alone["metrics"]["idle_cpus"]["value"]);
     }

@@ -1,9 +1,11 @@
 //! No winner, size or advice comes from a replay that can't support it, and a summary shows what got much worse.
 #![allow(clippy::unwrap_used)]
 
+use std::collections::BTreeMap;
+
 use serde_json::Value;
 
-use crate::common::{figures, file};
+use crate::common::{figures, file, switchyard};
 
 const NODES: [&str; 6] = ["--nodes", "4", "--cpus", "16", "--gpus", "4"];
 
@@ -74,4 +76,18 @@ fn an_eviction_that_shortens_the_waits_shows_the_completion_time() {
     let completion = &worse.iter().find(|bar| bar["metric_id"] == "mean_completion_s").unwrap()["values"];
     assert!(completion[1].as_f64().unwrap() > 5.0 * completion[0].as_f64().unwrap(), "{completion}");
     assert!(answer["headline"].as_str().unwrap().contains("the mean completion time rises"));
+}
+
+/// The node of 4 GPUs refuses the large job. On that of 8, the second job waits an hour.
+#[test]
+fn a_sweep_gives_no_waits_for_a_run_that_refuses_jobs() {
+    let trace = file("refused.csv", "submit,runtime,nodes,gpus\n0,1h,1,8\n0,1h,1,4\n");
+    let options = ["--nodes", "1", "--cpus", "16", "--vary", "gpus=4,8", "--policy", "easy", "--metrics"];
+    let table = switchyard(&[&["sweep", &trace], &options[..]].concat()).out;
+    let mut reader = csv::Reader::from_reader(table.as_bytes());
+    let rows: Vec<BTreeMap<String, String>> = reader.deserialize().map(Result::unwrap).collect();
+    assert_eq!([&rows[0]["never_started"], &rows[1]["mean_wait_s"]], ["1", "1800"]);
+    for column in ["mean_wait_s", "max_wait_s", "mean_completion_s", "metric_queue_time_mean"] {
+        assert_eq!((&*rows[0][column], rows[1][column].is_empty()), ("", false), "{column}");
+    }
 }

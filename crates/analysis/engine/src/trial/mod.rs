@@ -7,9 +7,11 @@ use std::sync::Arc;
 
 use switchyard_model::{CollectTree, Outcome, Price};
 use switchyard_queues::Kind;
-use switchyard_scheduler::metrics::{CompletionTimes, Curves, Goodput, Resource, Row, Serving, TimeStats};
+use switchyard_scheduler::metrics::{
+    CompletionTimes, Curves, Goodput, Resource, Row, Serving, TimeStats, Unit,
+};
 use switchyard_scheduler::{
-    EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
+    EvictionLoop, Reason, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };
 use switchyard_sim::World;
 use switchyard_workload::Workload;
@@ -64,6 +66,10 @@ pub struct Trial {
     pub fragmentation: Option<f64>,
     /// The pending reason of the first job that never started.
     pub never: Option<String>,
+    /// Whether the cluster or the policy kept a job from ever starting. A hold or a failed dependency does that anywhere.
+    pub has_refused_jobs: bool,
+    /// See [`Trial::drop_partial_times`].
+    pub has_no_times: bool,
     pub terms: Terms,
     /// The waits by job size.
     pub size_bands: [Tally; SIZE_BANDS.len()],
@@ -256,12 +262,27 @@ impl Trial {
 
     /// The waits up to each job's last start, unless no job started.
     pub(crate) fn started(&self) -> Option<&Summary> {
-        (self.last_attempts.jobs > 0).then_some(&self.last_attempts)
+        (self.last_attempts.jobs > 0 && !self.has_no_times).then_some(&self.last_attempts)
     }
 
     /// The total times pending, unless no job has one.
     pub(crate) fn pending(&self) -> Option<&Summary> {
-        (self.summary.jobs > 0 || self.has_pending_at_stop).then_some(&self.summary)
+        ((self.summary.jobs > 0 || self.has_pending_at_stop) && !self.has_no_times).then_some(&self.summary)
+    }
+
+    /// Drops the jobs' waits and completion times if they leave out jobs that can never start here. In a table without
+    /// verdicts, a cluster that refuses its large jobs would otherwise look best.
+    pub fn drop_partial_times(&mut self) {
+        if !self.has_refused_jobs || self.stopped.is_some() {
+            return;
+        }
+        (self.has_no_times, self.completion, self.mean_response_secs) = (true, None, None);
+        (self.summary.mean_bounded_slowdown, self.last_attempts.mean_bounded_slowdown) = (0.0, 0.0);
+        for team in self.teams.iter_mut().filter(|team| team.never_started > 0) {
+            (team.mean_wait_s, team.mean_pending_s, team.mean_to_last_start_s) = (None, None, None);
+        }
+        let is_of_jobs = |row: &&mut Row| row.definition.unit == Unit::Seconds && !row.of.is_empty();
+        self.metrics.iter_mut().filter(is_of_jobs).for_each(|row| row.value = None);
     }
 
     /// Replaces the times pending with those of a replay that was stopped while jobs were pending.
@@ -365,6 +386,13 @@ impl Trial {
             effective,
             fragmentation: None,
             never: None,
+            has_refused_jobs: run.never_started.iter().any(|(_, reason)| {
+                !matches!(
+                    reason,
+                    Reason::Held | Reason::Dependency { .. } | Reason::DependencyNeverSatisfied { .. }
+                )
+            }),
+            has_no_times: false,
             terms: Terms::default(),
             size_bands,
             metrics: Vec::new(),
