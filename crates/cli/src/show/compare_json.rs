@@ -15,7 +15,7 @@ use switchyard_engine::verdict::Mismatch;
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
 use switchyard_settings::Unused;
 
-/// Times are in seconds, utilisation is a fraction of 1.
+/// Times are in seconds, and utilization is a fraction of 1.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct Page<'a> {
     /// Switchyard's version.
@@ -86,7 +86,7 @@ struct Policy<'a> {
 
 #[derive(Serialize, JsonSchema)]
 struct Quantity<'a> {
-    /// `mean_wait_s`, `p95_wait_s`, `mean_bounded_slowdown`, `utilisation` and `gpu_utilisation`; for pods and queues also
+    /// `mean_wait_s`, `p95_wait_s`, `mean_bounded_slowdown`, `cpu_utilization` and `gpu_utilization`; for pods and queues also
     /// `stranded_gang_gpu_h` and `lost_gpu_h`; then those of `--metrics`.
     key: &'a str,
     /// Its ID, or null for those of `--metrics`.

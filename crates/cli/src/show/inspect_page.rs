@@ -63,7 +63,7 @@ fn facts(workload: &Workload, profile: &Profile) -> Rows {
         rows.push(("offered load", format!("{} of the processors while jobs arrive", share(load))));
     }
     if let Some(used) = profile.recorded_utilisation {
-        rows.push(("recorded utilisation", share(used)));
+        rows.push(("recorded utilization", share(used)));
     }
     if let Some(slowdown) = profile.recorded_slowdown {
         rows.push(("recorded slowdown", format!("{slowdown:.1} (mean, bounded by 10 s)")));

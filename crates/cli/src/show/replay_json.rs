@@ -16,7 +16,7 @@ use switchyard_settings::Unused;
 use super::metrics::{self, DetailedMetric};
 use crate::commands::replay::{ReplayArgs, ReplayResults};
 
-/// Times are in seconds; `utilisation` is a fraction, 0 to 1.
+/// Times are in seconds; utilization is a fraction, 0 to 1.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct ReplayJson<'a> {
     /// The workload's name.

@@ -38,13 +38,13 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
             cell(Metric::Slowdown, &|mean| format!("{mean:.2} ({})", slowdown.definition())),
         ),
         (
-            "utilisation",
+            Metric::CpuUtilization.label(),
             format!("{:.2} % ({})", results.trial.allocated.cpus * 100.0, utilisation.definition()),
         ),
         ("makespan", length(summary.makespan_secs)),
     ];
     if let Some(share) = results.trial.allocated.gpus {
-        rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
+        rows.insert(rows.len() - 1, (Metric::GpuUtilization.label(), format!("{:.2} %", share * 100.0)));
     }
     for metric in Metric::shown_in(Place::ReplayTable) {
         let value = metric.of(&results.trial).filter(|_| metric.needs_row(&results.trial));

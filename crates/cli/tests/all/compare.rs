@@ -25,7 +25,7 @@ fn the_published_means_of_ten_seeds() {
         figures(&[&LAB[..], &["--seeds", "0..9", "--policies", "seed-lab-off,seed-lab-easy"]].concat());
     let wait = of(&page, "mean_wait_s", "seed-lab-easy");
     assert_eq!(format!("{:.1}", wait["mean"].as_f64().unwrap() / 60.0), "395.0");
-    let used = of(&page, "utilisation", "seed-lab-easy");
+    let used = of(&page, "cpu_utilization", "seed-lab-easy");
     assert_eq!(format!("{:.1}", used["mean"].as_f64().unwrap() * 100.0), "84.8");
     let difference = &wait["difference"];
     assert_eq!([&difference["better"], &difference["worse"], &difference["equal"]], [10, 0, 0]);
@@ -52,7 +52,7 @@ fn pairs_are_runs_of_the_same_jobs() {
             let name = &alone["policy"];
             let run = runs.iter().find(|run| run["policy"] == *name && run["seed"] == seed).unwrap();
             for figure in
-                ["mean_wait_s", "p95_wait_s", "mean_bounded_slowdown", "utilisation", "gpu_utilisation"]
+                ["mean_wait_s", "p95_wait_s", "mean_bounded_slowdown", "cpu_utilization", "gpu_utilization"]
             {
                 assert_eq!(run[figure], alone[figure], "{name} {seed} {figure}");
             }

@@ -80,8 +80,8 @@ fn no_two_labels_differ_only_in_spelling() {
     };
     for command in ["replay --policy kai", "compare --policies kai,easy"] {
         let text = printed(command, &["--generate", "k8s-lab:120:0"]);
-        assert!(number(&text, "effective GPU utilization") < number(&text, "GPU utilisation"), "{text}");
-        assert!(!text.contains("\nGPU utilization"), "{text}");
+        assert!(number(&text, "effective GPU utilization") < number(&text, "GPU utilization"), "{text}");
+        assert!(!text.contains("GPU utilisation"), "{text}");
     }
 }
 

@@ -60,7 +60,7 @@ fn the_labs_limit_models() {
         let args = ["replay", "--generate", "seed-lab:300:5", "--policy", policy, "--limits", limits];
         let figures = figures(&args);
         let minutes = figures["mean_wait_s"].as_f64().unwrap() / 60.0;
-        format!("{:.1} %, {minutes:.1} min", figures["utilisation"].as_f64().unwrap() * 100.0)
+        format!("{:.1} %, {minutes:.1} min", figures["cpu_utilization"].as_f64().unwrap() * 100.0)
     };
     assert_eq!(run("seed-lab-easy", "padded:3"), "90.7 %, 343.8 min");
     assert_ne!(run("seed-lab-easy", "exact"), run("seed-lab-easy", "padded:3"));
@@ -93,7 +93,7 @@ fn all_metrics_have_a_unit_and_definition() {
     assert_eq!(metrics["wait_mean"]["value"], figures["mean_wait_s"]);
     assert_eq!(metrics["wait_p95"]["value"], figures["p95_wait_s"]);
     assert!(metrics["wait_p95_nearest"]["value"].is_number());
-    assert_eq!(metrics["utilisation_gpus"]["value"], figures["gpu_utilisation"]);
+    assert_eq!(metrics["utilisation_gpus"]["value"], figures["gpu_utilization"]);
     assert_eq!(
         (&metrics["wait_mean"]["unit"], &metrics["utilisation_cpus"]["unit"]),
         (&"s".into(), &"share".into())
@@ -103,7 +103,7 @@ fn all_metrics_have_a_unit_and_definition() {
     assert!(metrics.get("utilisation_memory").is_none(), "these jobs ask for no memory");
     let table = switchyard(&args).out;
     let horizon = format!("horizon: {}", figures["metrics_horizon"].as_str().unwrap());
-    for line in ["GPU utilisation ", &horizon, "  wait_p95_nearest ", "  utilisation_gpus "] {
+    for line in ["GPU utilization ", &horizon, "  wait_p95_nearest ", "  utilisation_gpus "] {
         assert!(table.contains(line), "{line}");
     }
     let other = crate::common::figures(&[&args[..], &["--horizon", "submissions"]].concat());

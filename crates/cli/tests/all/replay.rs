@@ -30,7 +30,7 @@ fn the_published_experiment() {
         ("seed-lab-v01", "83.62", "373.68", "55.66", 246),
     ] {
         let figures = lab(policy);
-        assert_eq!(fixed(&figures, "utilisation", 0.01), utilisation);
+        assert_eq!(fixed(&figures, "cpu_utilization", 0.01), utilisation);
         assert_eq!(fixed(&figures, "mean_wait_s", 60.0), wait);
         assert_eq!(fixed(&figures, "mean_bounded_slowdown", 1.0), slowdown);
         assert_eq!(figures["backfilled"], backfilled);

@@ -242,7 +242,7 @@ fn small_pods_share_a_cpu_under_their_own_scheduler() {
         &pod_dump("small-pods.json", "1", &["a", "b", "c"].map(|job| (job, "100m", "Succeeded"))),
     ]);
     assert!(json["max_wait_s"].as_f64().unwrap() < 1.0, "{json}");
-    assert!((json["utilisation"].as_f64().unwrap() - 0.3).abs() < 0.001, "{json}");
+    assert!((json["cpu_utilization"].as_f64().unwrap() - 0.3).abs() < 0.001, "{json}");
 }
 
 #[test]

@@ -53,7 +53,7 @@ fn rows_cover_all_combinations_in_order_and_match_replay() {
     assert!(column(&table, "policy_json")[0].contains("\"bf_window\":60,"));
     let args = ["replay", "--generate", "seed-lab:60:1", "--policy", "seed-lab", "--param", "bf_window=60"];
     let alone = figures(&args);
-    for figure in ["mean_wait_s", "mean_bounded_slowdown", "utilisation", "makespan_s"] {
+    for figure in ["mean_wait_s", "mean_bounded_slowdown", "cpu_utilization", "makespan_s"] {
         assert_eq!(column(&table, figure)[1].parse().ok(), alone[figure].as_f64(), "{figure}");
     }
 }

@@ -107,8 +107,8 @@ impl Metric {
             Metric::MaxWait => "max_wait_s",
             Metric::Slowdown => "mean_bounded_slowdown",
             Metric::Utilization => "utilization",
-            Metric::CpuUtilization => "utilisation",
-            Metric::GpuUtilization => "gpu_utilisation",
+            Metric::CpuUtilization => "cpu_utilization",
+            Metric::GpuUtilization => "gpu_utilization",
             Metric::Interrupted => "lost_gpu_h",
             Metric::TrainingEfficiency => "training_ettr",
             _ => self.id(),
@@ -118,8 +118,6 @@ impl Metric {
     /// The label of its row in text tables, which scripts may match. For most metrics, that is the name.
     pub const fn label(self) -> &'static str {
         match self {
-            Metric::CpuUtilization => "utilisation",
-            Metric::GpuUtilization => "GPU utilisation",
             Metric::Interrupted => "work lost",
             Metric::TrainingEfficiency => "training ETTR",
             Metric::P95Completion => "p95 completion time",

@@ -72,7 +72,7 @@ fn a_checkpoint_that_is_never_written_changes_no_key() {
     let [json, with_checkpoints] =
         [plain, combined].map(|trial| serde_json::to_value(trial.main_metrics()).unwrap());
     assert_eq!(json, with_checkpoints);
-    assert_eq!((&json["mean_wait_s"], &json["gpu_utilisation"]), (&values[1].into(), &shares[0].into()));
+    assert_eq!((&json["mean_wait_s"], &json["gpu_utilization"]), (&values[1].into(), &shares[0].into()));
 }
 
 /// One of four GPUs is in use for the whole run, so the other three are free on a partly used node.
@@ -82,5 +82,13 @@ fn every_policy_reports_fragmentation() {
         let trial = trial("1,0,36000,36000,1,1,1,0\n", &policy, &Conditions::default());
         let share = Metric::Fragmentation.of(&trial).unwrap();
         assert!((share - 0.75).abs() < 0.01, "{}: {share}", policy.name);
+    }
+}
+
+#[test]
+fn keys_and_labels_have_one_spelling() {
+    for metric in Metric::ALL {
+        let words = [metric.id(), metric.key(), metric.name(), metric.label()].join(" ");
+        assert!(!words.contains("isation"), "{words}");
     }
 }

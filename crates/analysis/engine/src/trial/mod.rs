@@ -203,10 +203,10 @@ pub struct MainMetrics {
     /// The mean bounded slowdown, over all attempts.
     mean_bounded_slowdown: Option<f64>,
     /// The allocated share of the CPUs.
-    utilisation: f64,
+    cpu_utilization: f64,
     /// The allocated share of the GPUs, if there are any.
     #[serde(skip_serializing_if = "Option::is_none")]
-    gpu_utilisation: Option<f64>,
+    gpu_utilization: Option<f64>,
     /// From the first submission to the last end.
     makespan_s: f64,
     /// The main metrics, under their IDs:
@@ -313,8 +313,8 @@ impl Trial {
             p95_wait_s: Metric::P95Wait.of(self),
             max_wait_s: Metric::MaxWait.of(self),
             mean_bounded_slowdown: Metric::Slowdown.of(self),
-            utilisation: self.allocated.cpus,
-            gpu_utilisation: self.allocated.gpus,
+            cpu_utilization: self.allocated.cpus,
+            gpu_utilization: self.allocated.gpus,
             makespan_s: summary.makespan_secs,
             costs: self.costs(),
             by_id: Metric::in_json().filter_map(|metric| Some((metric, metric.of(self)?))).collect_tree(),

@@ -36,8 +36,7 @@ pub struct Bar {
 /// A metric's label in the text of an answer, which scripts may match.
 pub(super) fn row_label(metric: Metric) -> String {
     match metric {
-        // Use the full names, because the short label `utilisation` looks like the row `Utilization`.
-        Metric::CpuUtilization | Metric::P95Completion => metric.title(),
+        Metric::P95Completion => metric.title(),
         _ => capital(metric.label()) + unit_of(metric),
     }
 }

@@ -104,7 +104,7 @@ fn exported_utilization_includes_running_jobs_and_the_ledger_adds_up() {
     let charted = world.samples().iter().map(|sample| f64::from(sample.busy)).sum::<f64>()
         / (world.samples().len() as f64 * 256.0);
     assert!(number("running_h") > 100.0);
-    for column in ["gpu_utilisation", "utilisation"] {
+    for column in ["gpu_utilization", "cpu_utilization"] {
         assert!((number(column) - charted).abs() < 0.005, "{column} {}, charted {charted}", number(column));
     }
     let parts: f64 = world.ledger().parts().iter().map(|(key, _)| number(&format!("{key}_h"))).sum();
