@@ -68,7 +68,7 @@ test('a scheduler sees the same fields', BUILT, async () => {
     },
   };
   const trace = [{ submit: 0, runtime: 60, limit: 120, gpus: 2, cpus: 1 }];
-  const { policy, jobs } = await replay({ trace, nodes: 2, cpus: 8, gpus: 4, scheduler });
+  const { policy, jobs } = await replay({ trace, nodes: 2, cpus: 8, gpus: 4, policy: 'easy', scheduler });
   assert.deepEqual([policy, jobs[0].node_list], ['easy+last', '1']);
 });
 
@@ -122,7 +122,7 @@ test('a scheduler sees the IDs of the input table', BUILT, async () => {
 
 test('a scheduler survives its leader', BUILT, async () => {
   const api = await library();
-  const cluster = await api.cluster({ generate: 'yard:60:1', scheduler: { name: 'widest', priority: (job) => job.gpus } });
+  const cluster = await api.cluster({ generate: 'yard:60:1', policy: 'easy', scheduler: { name: 'widest', priority: (job) => job.gpus } });
   cluster.advance('10min');
   cluster.inject({ crash_replica: cluster.state().leader });
   cluster.advance('20min');

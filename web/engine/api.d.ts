@@ -314,7 +314,7 @@ export interface State {
   requeued: number;
   /** How many starts were backfills. */
   backfilled: number;
-  /** The mean time from submission to start, over all starts so far. */
+  /** The mean time pending before a start, over all starts so far. */
   mean_wait_per_start_s: number | null;
   /** The share of the services' demand that has been served, if there are services. */
   served_share: number | null;

@@ -104,6 +104,8 @@ impl Replay {
         let origin = self.single.instance.workload.origin.since(SimTime::ZERO);
         let seconds = |at: SimTime| Value::from((at != SimTime::MAX).then(|| (at + origin).as_secs_f64()));
         let responses = BTreeMap::from_iter(self.replayed.run.response_times());
+        let ends = BTreeMap::from_iter(spans.iter().map(|span| ((span.job, span.attempt + 1), span.end)));
+        let pending_since = |span: &Span| ends.get(&(span.job, span.attempt)).copied().unwrap_or(span.submit);
         let mut table = Table::default();
         let mut add = |name, value: &dyn Fn(&&Span) -> Value| table.add(name, &spans, value);
         add("job_id", &|span| span.job.0.into());
@@ -120,7 +122,7 @@ impl Replay {
         add("submit_s", &|span| seconds(span.submit));
         add("start_s", &|span| seconds(span.start));
         add("end_s", &|span| seconds(span.end));
-        add("wait_s", &|span| span.start.since(span.submit).as_secs_f64().into());
+        add("wait_s", &|span| span.start.since(pending_since(span)).as_secs_f64().into());
         add("backfilled", &|span| span.backfilled.into());
         add("state", &|span| {
             let recorded = jobs.get(&span.job).filter(|_| span.outcome == Outcome::Failed);

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use switchyard_model::{
     CollectTree, Fleet, Job, JobId, NamedResources, Outcome, SharedSort, SimDuration, SimTime,
 };
-use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime, TimeStats};
+use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime};
 use switchyard_scheduler::{Run, Span, StepwiseReplay};
 
 pub(crate) const fn is_interruption(outcome: Outcome) -> bool {
@@ -77,21 +77,26 @@ pub(crate) fn evicted_last(run: &Run) -> Vec<JobId> {
 
 /// Each job's total time pending in a replay that was stopped at `stop`, when the `requeued` jobs were pending again.
 /// `None` if no job was pending then.
-pub(crate) fn pending_until(run: &Run, jobs: &[Job], requeued: &[JobId], stop: SimTime) -> Option<TimeStats> {
+pub(crate) fn pending_until(
+    run: &Run,
+    jobs: &[Job],
+    requeued: &[JobId],
+    stop: SimTime,
+) -> Option<BTreeMap<JobId, SimDuration>> {
     let unstarted = run.never_started.iter().map(|(job, _)| job);
     let mut pending: BTreeMap<JobId, SimTime> =
         unstarted.chain(requeued).map(|job| (*job, stop)).collect_tree();
     if pending.is_empty() {
         return None;
     }
-    let mut times = Vec::new();
+    let mut times = BTreeMap::new();
     for span in combined(run).spans {
         let again = pending.remove(&span.job).map_or(SimDuration::ZERO, |stop| stop.since(span.end));
-        times.push(span.start.since(span.submit) + again);
+        times.insert(span.job, span.start.since(span.submit) + again);
     }
     let unstarted = jobs.iter().filter(|job| pending.contains_key(&job.spec.id) && job.spec.submit <= stop);
-    times.extend(unstarted.map(|job| stop.since(job.spec.submit)));
-    Some(TimeStats::of(times))
+    times.extend(unstarted.map(|job| (job.spec.id, stop.since(job.spec.submit))));
+    Some(times)
 }
 
 /// A job that resumes after one of the `suspended` spans had started already, so that doesn't count as a backfill.

@@ -1,8 +1,8 @@
 //! Any policy on any input. The scheduler crate replays whole jobs, and [`crate::pods`] replays pods. Both return a [`Replayed`].
 
 mod caveats;
+mod measure;
 
-use std::borrow::Cow;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,11 +10,9 @@ use std::sync::Arc;
 use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, SimTime};
 use switchyard_queues::Queues;
 use switchyard_scheduler::custom::with_script_notes;
-use switchyard_scheduler::metrics::{
-    Curves, Goodput, Metrics, MetricsOptions, ResourceTime, Serving, TimeStats, UsageLedger,
-};
+use switchyard_scheduler::metrics::{Goodput, ResourceTime, Serving, UsageLedger};
 use switchyard_scheduler::{
-    Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, StepwiseReplay, Stopped,
+    Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, StepwiseReplay, Stopped,
 };
 use switchyard_site::kubernetes::KubernetesError;
 use switchyard_text::memory;
@@ -24,11 +22,10 @@ use switchyard_workload::kubernetes::{PodJob, PodTrace};
 pub use self::caveats::{caveat, ignores_reservations, reservations_caveat};
 use crate::attempts;
 use crate::overload::OverloadWatch;
-use crate::packing::Packing;
 use crate::pods::{self, PodResults, PodSchedule};
-use crate::teams::TeamResult;
-use crate::trial::{PodHours, QueueNotes, Trial};
+use crate::trial::QueueNotes;
 use crate::verdict::{IgnoredLimit, Terms};
+use crate::waits::PendingAtStop;
 
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
@@ -66,9 +63,8 @@ pub struct Replayed {
     fleet: Arc<Fleet>,
     /// The jobs that had started, and were pending again when the replay ended.
     requeued: Vec<JobId>,
-    /// The times pending, if the replay reached its stop time while jobs were pending.
-    pending_at_stop: Option<TimeStats>,
-    /// See [`Trial::takes_turns`].
+    pending_at_stop: Option<PendingAtStop>,
+    /// See [`Trial::takes_turns`](crate::trial::Trial::takes_turns).
     takes_turns: bool,
     /// The spans of the [`occupancy`](Self::occupancy) that ended in a suspension.
     suspended: Vec<usize>,
@@ -213,8 +209,8 @@ pub fn replay_unless(
         .and_then(|conditions| conditions.until)
         .filter(|_| replayed.stopped == Some(Stopped::Until))
     {
-        replayed.pending_at_stop =
-            attempts::pending_until(&replayed.run, &workload.jobs, &replayed.requeued, stop);
+        let times = attempts::pending_until(&replayed.run, &workload.jobs, &replayed.requeued, stop);
+        replayed.pending_at_stop = times.map(|times| PendingAtStop::new(times, &workload.jobs));
     }
     Ok(replayed)
 }
@@ -378,111 +374,6 @@ impl Replayed {
             queue_notes,
             script_notes: Vec::new(),
         }
-    }
-
-    /// The schedule with one span for each job, whose wait is the time from `submit` to `start`.
-    pub fn waits(&self) -> Cow<'_, Run> {
-        if attempts::has_interruptions(&self.run) {
-            Cow::Owned(attempts::combined(&self.run))
-        } else {
-            Cow::Borrowed(&self.run)
-        }
-    }
-
-    /// What was in use on which node and when.
-    pub fn occupancy(&self) -> &Run {
-        self.pods.as_ref().or(self.with_replicas.as_ref()).map_or(&self.run, |(run, _)| run)
-    }
-
-    /// The jobs of the [`occupancy`](Self::occupancy), if they aren't just those of the workload.
-    fn occupants(&self, jobs: &[Job]) -> Option<Cow<'_, [Job]>> {
-        let with_replicas =
-            || self.with_replicas.as_ref().map(|(_, replicas)| [jobs, replicas].concat().into());
-        self.pods.as_ref().map(|(_, pods)| pods.into()).or_else(with_replicas)
-    }
-
-    /// The usual metrics.
-    pub fn trial(&self, slowdown: SlowdownRule) -> Trial {
-        let suspended = attempts::time_of(self.occupancy(), &self.suspended).min(self.ledger.saved);
-        let mut trial = Trial::of(&self.run, slowdown);
-        trial.utilization = self.ledger.allocated().share_of(self.ledger.capacity);
-        // A job's pods can be interrupted separately, so only their own spans say what was allocated.
-        trial.has_interruptions |= self.pods.is_some() && self.ledger.interrupted != self.ledger.saved;
-        if trial.has_interruptions && self.pods.is_some() && trial.allocated.gpus.is_some() {
-            trial.allocated.gpus = Some(trial.utilization);
-        }
-        if let Some(share) = self.cpu_utilization {
-            trial.set_cpu_utilization(share);
-        }
-        if let Some((run, _)) = &self.with_replicas {
-            trial.take_utilization(&Trial::of(run, slowdown));
-        }
-        if let Some(run) = attempts::with_turns_delivered(self.occupancy(), &self.suspended) {
-            trial.effective = Trial::of(&run, slowdown).effective;
-        }
-        if let Some(times) = &self.pending_at_stop {
-            trial.set_pending_at_stop(times);
-        }
-        Trial {
-            pod_hours: PodHours {
-                is_by_pod: self.pods.is_some() || self.queue_notes.is_some(),
-                stranded: self.stranded.as_hours_f64(),
-                lost: (self.ledger.interrupted - suspended).as_hours_f64(),
-                saved: (self.ledger.saved - suspended).as_hours_f64(),
-            },
-            takes_turns: self.takes_turns,
-            terms: self.terms.clone(),
-            capacity_hours: self.ledger.capacity.as_hours_f64(),
-            allocated_hours: self.ledger.allocated().as_hours_f64(),
-            timed_out: self.ledger.jobs.timed_out,
-            down_hours: self.ledger.down.as_hours_f64(),
-            down_share: self.ledger.down.share_of(self.ledger.capacity),
-            fragmentation: attempts::fragmentation(self.occupancy(), &self.fleet),
-            goodput: self.goodput.clone(),
-            serving: self.serving.clone(),
-            stopped: self.stopped,
-            queue_notes: self.queue_notes.clone().unwrap_or_default(),
-            script_notes: self.script_notes.clone(),
-            ..trial
-        }
-    }
-
-    /// How well the jobs' GPUs were packed, if the cluster has any. `jobs` are those of the workload.
-    pub fn packing(&self, jobs: &[Job]) -> Option<Packing> {
-        self.fleet.has_gpus().then(|| Packing::of(&self.run, &self.fleet, jobs, self.pod_schedule.as_ref()))
-    }
-
-    /// The results of each account, by name. `jobs` are those of the workload.
-    pub fn teams(&self, jobs: &[Job]) -> Vec<TeamResult> {
-        TeamResult::all(jobs, &self.run, &self.lost)
-    }
-
-    /// All metrics. `jobs` are those of the workload.
-    pub fn metrics(&self, fleet: &Fleet, jobs: &[Job], options: MetricsOptions) -> Metrics {
-        let of_jobs = Metrics::of(&self.run, fleet, jobs, options);
-        let of_attempts = match self.occupants(jobs) {
-            Some(all) => {
-                let Metrics { ledgers, fragmentation, .. } =
-                    Metrics::of(self.occupancy(), fleet, &all, options);
-                Metrics { ledgers, fragmentation, ..of_jobs }
-            }
-            None => of_jobs,
-        };
-        match attempts::with_turns_delivered(self.occupancy(), &self.suspended) {
-            Some(run) => {
-                let ledgers =
-                    Metrics::of(&run, fleet, self.occupants(jobs).as_deref().unwrap_or(jobs), options)
-                        .ledgers;
-                Metrics { ledgers, ..of_attempts }
-            }
-            None => of_attempts,
-        }
-    }
-
-    pub fn curves(&self, jobs: &[Job]) -> Curves {
-        let of_jobs = Curves::of(&self.run, jobs);
-        let Some(all) = self.occupants(jobs) else { return of_jobs };
-        Curves { running: of_jobs.running, pending: of_jobs.pending, ..Curves::of(self.occupancy(), &all) }
     }
 }
 

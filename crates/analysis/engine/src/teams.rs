@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use switchyard_format::{amount, grouped};
-use switchyard_model::{Job, JobId, Outcome, Price, SharedSort, with_cost};
+use switchyard_model::{CollectTree, Job, JobId, Outcome, Price, SharedSort, with_cost};
 use switchyard_scheduler::Run;
 
 use crate::attempts;
 use crate::comparison::{Comparison, NOTHING};
 use crate::metric::{Metric, MetricUnit};
 use crate::trial::Trial;
+use crate::waits::PendingAtStop;
 
 /// A table shows at most this many teams.
 const MAX_TEAMS: usize = 50;
@@ -37,7 +38,12 @@ pub struct TeamResult {
 
 impl TeamResult {
     /// All teams, by name. `lost` has the GPU-hours that preemptions cost each job.
-    pub(crate) fn all(jobs: &[Job], run: &Run, lost: &BTreeMap<JobId, f64>) -> Vec<TeamResult> {
+    pub(crate) fn all(
+        jobs: &[Job],
+        run: &Run,
+        lost: &BTreeMap<JobId, f64>,
+        at_stop: Option<&PendingAtStop>,
+    ) -> Vec<TeamResult> {
         let waits_in = |run: &Run| -> BTreeMap<JobId, f64> {
             let mut waits = BTreeMap::new();
             waits
@@ -45,29 +51,29 @@ impl TeamResult {
             waits
         };
         let to_last_start = waits_in(run);
-        let pending = attempts::has_interruptions(run).then(|| waits_in(&attempts::combined(run)));
+        let pending = match at_stop {
+            Some(at_stop) => {
+                Some(at_stop.by_job.iter().map(|(job, wait)| (*job, wait.as_secs_f64())).collect_tree())
+            }
+            None => attempts::has_interruptions(run).then(|| waits_in(&attempts::combined(run))),
+        };
         let mut preemptions: BTreeMap<JobId, usize> = BTreeMap::new();
         for span in run.spans.iter().filter(|span| span.outcome == Outcome::Preempted) {
             *preemptions.entry(span.job).or_default() += 1;
         }
-        let mut teams: BTreeMap<&Arc<str>, (TeamResult, [f64; 2])> = BTreeMap::new();
+        let mut teams: BTreeMap<&Arc<str>, (TeamResult, [Vec<f64>; 2])> = BTreeMap::new();
         for spec in jobs.iter().map(|job| &job.spec) {
-            let (team, waited_secs) = teams.entry(&spec.account).or_default();
-            match to_last_start.get(&spec.id) {
-                Some(wait) => {
-                    team.jobs += 1;
-                    waited_secs[0] += wait;
-                    waited_secs[1] +=
-                        pending.as_ref().and_then(|pending| pending.get(&spec.id)).unwrap_or(wait);
-                }
-                None => team.never_started += 1,
-            }
+            let (team, waits) = teams.entry(&spec.account).or_default();
+            let last_start = to_last_start.get(&spec.id);
+            *if last_start.is_some() { &mut team.jobs } else { &mut team.never_started } += 1;
+            waits[0].extend(last_start);
+            waits[1].extend(pending.as_ref().unwrap_or(&to_last_start).get(&spec.id));
             team.preemptions += preemptions.get(&spec.id).unwrap_or(&0);
             team.lost_gpu_h += lost.get(&spec.id).unwrap_or(&0.0);
         }
-        let finish = |(name, (team, waited_secs)): (&Arc<str>, (TeamResult, [f64; 2]))| {
-            let [mean_to_last_start_s, mean_pending_s] =
-                waited_secs.map(|sum| (team.jobs > 0).then(|| sum / team.jobs as f64));
+        let finish = |(name, (team, waits)): (&Arc<str>, (TeamResult, [Vec<f64>; 2]))| {
+            let mean = |all: Vec<f64>| (!all.is_empty()).then(|| all.iter().sum::<f64>() / all.len() as f64);
+            let [mean_to_last_start_s, mean_pending_s] = waits.map(mean);
             TeamResult {
                 team: Arc::clone(name),
                 mean_wait_s: mean_pending_s,

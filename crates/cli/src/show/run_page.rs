@@ -41,7 +41,7 @@ struct RunResults<'a> {
     backfilled: u32,
     /// The mean of the total time pending. A job that is still pending counts with its time so far.
     mean_wait_s: Option<f64>,
-    /// The mean time from submission to start, over all starts so far.
+    /// The mean time pending before a start, over all starts so far.
     mean_wait_per_start_s: Option<f64>,
     definitions: BTreeMap<&'static str, Meaning>,
     #[serde(skip_serializing_if = "Option::is_none")]

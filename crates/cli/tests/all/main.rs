@@ -52,4 +52,5 @@ mod sweep;
 mod tables;
 mod usage;
 mod verdicts;
+mod waits;
 mod what_if;

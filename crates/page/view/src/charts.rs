@@ -184,7 +184,7 @@ impl ChartsView {
         let wait = Chart {
             title: "Mean wait per start",
             answer: match world.mean_wait_per_start() {
-                Some(wait) => format!("On average, a job started after {}.", span(wait)),
+                Some(wait) => format!("On average, a job was pending for {} before it started.", span(wait)),
                 None => "No job has started yet.".to_owned(),
             },
             is_more_worse: None,

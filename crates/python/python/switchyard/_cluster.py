@@ -35,7 +35,7 @@ class State(TypedDict):
     backfilled: int
     """How many starts were backfills."""
     mean_wait_per_start_s: float | None
-    """The mean time from submission to start, over all starts so far."""
+    """The mean time pending before a start, over all starts so far."""
     served_share: float | None
     """The share of the services' demand that has been served, if there are services."""
     done: bool

@@ -42,7 +42,7 @@ pub struct Sample {
     pub unaccepted: u32,
     /// The number of free GPUs (or CPUs) on partly allocated nodes, which only smaller jobs can use.
     pub carved: u32,
-    /// Mean time from submission to start, over all starts so far.
+    /// The mean time pending before a start, over all starts so far.
     pub mean_wait: SimDuration,
 }
 
@@ -275,8 +275,7 @@ impl Recorder {
                     self.pending_queue.leave(&record.spec);
                     // A job that takes turns with others has one wait, which is the sum of its parts.
                     let is_next_turn = self.cluster_state.is_custom_preemption(*job, attempt - 1);
-                    self.wait_sum +=
-                        at.since(if is_next_turn { record.queued_at() } else { record.spec.submit });
+                    self.wait_sum += at.since(record.queued_at());
                     self.waits += u64::from(!is_next_turn);
                 }
                 Some(Event::JobPlaced { job: *job, attempt: *attempt, backfilled: *backfilled })
@@ -407,7 +406,7 @@ impl Recorder {
         all
     }
 
-    /// Mean time from submission to start over all starts so far.
+    /// The mean time pending before a start, over all starts so far.
     pub(crate) fn mean_wait_per_start(&self) -> Option<SimDuration> {
         self.wait_sum.as_micros().checked_div(self.waits).map(SimDuration::from_micros)
     }

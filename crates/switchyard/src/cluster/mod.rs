@@ -66,7 +66,7 @@ pub struct State {
     pub requeued: u32,
     /// How many starts were backfills.
     pub backfilled: u32,
-    /// The mean time from submission to start, over all starts so far.
+    /// The mean time pending before a start, over all starts so far.
     pub mean_wait_per_start_s: Option<f64>,
     /// The share of the services' demand that has been served, if there are services.
     pub served_share: Option<f64>,

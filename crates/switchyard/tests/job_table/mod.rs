@@ -43,8 +43,8 @@ fn metrics_from_tables(replay: &Replay, is_per_pod: bool, stop: Option<f64>) -> 
     let each = |value: &dyn Fn(&[Value]) -> f64| -> Vec<f64> { jobs.iter().map(|job| value(job)).collect() };
     let of_last = |job: &[Value], column| number(job.last().unwrap(), column);
     let turnaround = |job: &[Value]| of_last(job, "end_s") - of_last(job, "submit_s");
-    let waits = each(&|job| of_last(job, "wait_s"));
-    let pending = each(&|job| turnaround(job) - job.iter().map(length).sum::<f64>());
+    let waits = each(&|job| of_last(job, "start_s") - of_last(job, "submit_s"));
+    let pending = each(&|job| job.iter().map(|row| number(row, "wait_s")).sum());
     let is_interrupted = |row: &Value| row["state"] == "preempted" || row["state"] == "node_failed";
     let finished =
         jobs.iter().filter(|job| job.iter().any(|row| !is_interrupted(row) && row["state"] != "canceled"));

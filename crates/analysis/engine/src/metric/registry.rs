@@ -96,7 +96,7 @@ metrics! {
         "The longest time from a job's submission to its last start.",
         |trial| Some(trial.started()?.max_wait_secs);
     MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower, [],
-        "The mean time from submission to start, over all starts so far. A requeued job counts once for each start, but one that a custom scheduler preempts counts once, with all of its time pending. The page shows it.",
+        "The mean time pending before a start, over all starts so far. A requeued job counts once for each start, but one that a custom scheduler preempts counts once, with all of its time pending. The page shows it.",
         measured_elsewhere;
     MeanWaitSoFar: "mean_wait_so_far_s", "mean wait so far", Seconds, Lower, [],
         "The mean time from a job's submission to its latest start, or until now if it is pending. Figures show it.",

@@ -145,5 +145,7 @@ fn exact_limits_shorten_the_waits_of_kth() {
         Path::new("."),
         &format!("switchyard compare {trace} --procs 100 --overrun extend --policies {policies}"),
     );
-    insta::assert_snapshot!(sentences_with(&printed, "limits=exact:"), @"Waits are shortest under multifactor-v01-easy+limits=exact: 1.7 h on average, compared with 1.9 h under multifactor-v01-easy+limits=as-given.");
+    // The trace doesn't record the site's limits, so the numbers come without a winner.
+    assert!(printed.contains("No policy can be named the winner"), "{printed}");
+    assert!(printed.contains("limits=as-given   117.0") && printed.contains("102.9   −14.0"), "{printed}");
 }

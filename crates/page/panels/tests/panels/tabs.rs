@@ -122,7 +122,7 @@ fn a_click_anywhere_in_the_terminal_lets_one_type() {
 fn a_chart_shows_the_values_under_the_pointer_and_a_click_goes_to_that_time() {
     let mut page = open(yard(600), Tab::Charts, None);
     // The middle of the chart below this sentence.
-    let pos = page.get_by_label_contains("On average, a job started").rect().left_center()
+    let pos = page.get_by_label_contains("On average, a job was pending").rect().left_center()
         + egui::vec2(255.0, 120.0);
     page.hover_at(pos);
     page.run_steps(6);

@@ -101,7 +101,7 @@ definitions! {
     THRASHED: "thrashed", Jobs, "jobs preempted at least twice", "slurm-scheduler-lab";
     NODE_FAILURES: "node_failures", Attempts, "attempts that ended because a node was lost", "Slurm's NODE_FAIL";
     MAKESPAN: "makespan", Seconds, "last end - first submit, over jobs that started", "Feitelson";
-    WAIT: "wait", Seconds, "time from a job's submission to the start of its last attempt", "slurm-scheduler-lab";
+    WAIT: "wait", Seconds, "total time that a job was pending, like queue_time", "slurm-scheduler-lab";
     ATTEMPT_WAIT: "attempt_wait", Seconds,
         "time from when an attempt became eligible (after its submission, begin time, dependencies and requeue delay) to its start",
         "Slurm's Eligible and Start";

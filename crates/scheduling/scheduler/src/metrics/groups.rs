@@ -21,7 +21,7 @@ pub struct Group {
     pub jobs: u64,
     /// The number of jobs that started at least once.
     pub started: u64,
-    /// See [`WAIT`](super::definition::WAIT); over the jobs that started.
+    /// The time to the last start, over the jobs that started.
     pub wait: TimeStats,
     /// CPU time.
     pub cpus: Demand,

@@ -79,7 +79,7 @@ impl Counts {
 /// How long jobs waited, by three definitions. They differ only for jobs that were requeued or not eligible at once.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Waits {
-    /// See [`WAIT`](super::definition::WAIT).
+    /// The time to each job's last start, which published results for preemptive policies give.
     pub per_job: TimeStats,
     /// See [`ATTEMPT_WAIT`](super::definition::ATTEMPT_WAIT).
     pub per_attempt: TimeStats,

@@ -40,7 +40,7 @@ impl Metrics {
     pub fn rows(&self) -> Vec<Row> {
         let mut rows = self.counted();
         rows.push(Row::new(&d::MAKESPAN, "", self.makespan.as_secs_f64()));
-        rows.extend(times(&d::WAIT, &self.waits.per_job));
+        rows.extend(times(&d::WAIT, &self.waits.queue_time));
         rows.extend(times(&d::ATTEMPT_WAIT, &self.waits.per_attempt));
         rows.extend(times(&d::QUEUE_TIME, &self.waits.queue_time));
         rows.push(Row::new(&d::BOUNDED_SLOWDOWN, "", self.bounded_slowdown));
