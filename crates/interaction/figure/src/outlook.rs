@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_engine::metric::live::mean_wait_so_far;
+use switchyard_engine::metric::live::mean_wait;
 use switchyard_model::{JobId, Placement, SimDuration, SimTime};
 use switchyard_sim::{Attempt, Intervention, JobState, World};
 
@@ -132,7 +132,7 @@ fn value(world: &World, kind: Kind, yours: Option<JobId>) -> Option<f64> {
         Kind::Chart(Series::Utilization) => {
             Some(100.0 * f64::from(world.busy_units()) / f64::from(world.units().max(1)))
         }
-        Kind::Chart(Series::Wait) => Some(mean_wait_so_far(world).unwrap_or_default().as_secs_f64() / 60.0),
+        Kind::Chart(Series::Wait) => Some(mean_wait(world).unwrap_or_default().as_secs_f64() / 60.0),
         Kind::Chart(Series::Position) => {
             let job = world.cluster_state().job(yours?)?.spec.id;
             Some(queue(world).iter().position(|other| *other == job).map_or(0.0, |index| index as f64 + 1.0))

@@ -5,7 +5,9 @@ use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, minute, span, unit};
 use switchyard_drawing::{Area, Color, Dots, Line, LineChart, steps};
+use switchyard_engine::metric::{Metric as Measure, MetricUnit};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_scheduler::metrics::Better;
 use switchyard_sim::World;
 
 use crate::changes::Changes;
@@ -97,51 +99,40 @@ pub struct MetricsView {
     pub sabotage: Option<String>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Quantity {
-    Pending,
-    /// In percent.
-    Utilization,
+/// One metric of one run over time, in the unit that is shown.
+type Series = Vec<(SimTime, f64)>;
+
+fn series(metric: Measure, loads: &[Load], world: &World) -> Series {
+    let scale = if metric.unit() == MetricUnit::Share { 100.0 } else { 1.0 };
+    loads.iter().filter_map(|load| Some((load.at, scale * metric.at(load, world)?))).collect()
 }
 
-impl Quantity {
-    fn format(self, value: f64) -> String {
-        match self {
-            Quantity::Pending => grouped(value as u64),
-            Quantity::Utilization => whole_percent(value),
-        }
-    }
+fn format(metric: Measure, value: f64) -> String {
+    if metric.unit() == MetricUnit::Share { whole_percent(value) } else { grouped(value as u64) }
 }
-
-/// One run over time, with a value for each [`Quantity`].
-type Series = Vec<(SimTime, [f64; 2])>;
 
 impl MetricsView {
     pub fn of(world: &World, now: &Situation) -> Self {
-        let (unit, all) = (unit(world.fleet()), world.units());
-        let percent = |units: u32| 100.0 * f64::from(units) / f64::from(all.max(1));
-        let series = |loads: &[Load]| -> Series {
-            loads.iter().map(|one| (one.at, [one.pending.into(), percent(one.working)])).collect()
-        };
         let comparison = now.comparison.as_ref();
         let compared = comparison.map_or(&[][..], |comparison| &comparison.baseline.courses()[1].recent);
         let first = compared.partition_point(|load| load.at <= now.history[0].at).saturating_sub(1);
-        let (shown, other) = (series(&now.history), series(&compared[first..]));
         let is_current = comparison.is_some_and(|comparison| !comparison.is_behind);
         let count = |count: u32, state| format!("{} {state}", grouped(count.into()));
         let split = (now.load.stuck > 0)
             .then(|| [count(now.load.working, "working"), count(now.load.stuck, "stuck")]);
-        let metric = |quantity: Quantity, label: String, about: String| {
-            let latest =
-                |series: &Series| series.last().map(|(_, values)| quantity.format(values[quantity as usize]));
+        let metric = |quantity: Measure, label: String| {
+            let [shown, other] =
+                [&now.history[..], &compared[first..]].map(|loads| series(quantity, loads, world));
+            let latest = |series: &Series| series.last().map(|(_, value)| format(quantity, *value));
+            let about = quantity.definition().to_owned();
             Metric {
                 label,
                 about: if comparison.is_some() { format!("{about} {RESHUFFLES}") } else { about },
                 value: latest(&shown).unwrap_or_default(),
-                note: (quantity == Quantity::Pending && now.unaccepted > 0)
+                note: (quantity == Measure::PendingJobs && now.unaccepted > 0)
                     .then(|| count(now.unaccepted as u32, "not accepted")),
                 baseline: latest(&other).filter(|other| is_current && Some(other) != latest(&shown).as_ref()),
-                split: split.clone().filter(|_| quantity == Quantity::Utilization),
+                split: split.clone().filter(|_| quantity == Measure::Working),
                 sparkline: sparkline(world, &shown, &other, quantity),
             }
         };
@@ -149,20 +140,8 @@ impl MetricsView {
         let name = comparison.map(|comparison| comparison.baseline.label.clone()).unwrap_or_default();
         let legend = format!("The dashed line is the same run {name}");
         MetricsView {
-            pending: metric(
-                Quantity::Pending,
-                "Pending jobs".to_owned(),
-                "Jobs that are waiting to start. This includes those that the control plane hasn't accepted yet."
-                    .to_owned(),
-            ),
-            utilization: metric(
-                Quantity::Utilization,
-                format!("{unit} utilization"),
-                format!(
-                    "The share of all {} {unit}s that are doing useful work. Those that stuck or restarting jobs hold don't count.",
-                    grouped(all.into())
-                ),
-            ),
+            pending: metric(Measure::PendingJobs, Measure::PendingJobs.title()),
+            utilization: metric(Measure::Working, format!("{} utilization", unit(world.fleet()))),
             cost: None,
             is_about_fault: now.lead.as_ref().is_some_and(Fact::is_fault),
             changes: now.changes.clone(),
@@ -198,16 +177,15 @@ fn axis_top(value: f64) -> f64 {
 }
 
 /// The axis of utilization starts at 50% if it can, so that a small difference is visible.
-fn sparkline(world: &World, shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
-    let which = quantity as usize;
+fn sparkline(world: &World, shown: &Series, other: &Series, quantity: Measure) -> Sparkline {
     let (Some((begin, _)), Some((end, _))) = (shown.first(), shown.last()) else {
         return Sparkline::default();
     };
-    let values = || shown.iter().chain(other).map(|(_, values)| values[which]);
+    let values = || shown.iter().chain(other).map(|(_, value)| *value);
     let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
-    let (low, high) = match quantity {
-        Quantity::Pending => (0.0, axis_top(most)),
-        Quantity::Utilization => (if least >= 50.0 { 50.0 } else { 0.0 }, 100.0),
+    let (low, high) = match quantity.unit() {
+        MetricUnit::Share => (if least >= 50.0 { 50.0 } else { 0.0 }, 100.0),
+        _ => (0.0, axis_top(most)),
     };
     let length = end.since(*begin);
     let x = |at: SimTime| at.since(*begin).as_secs_f64() / length.as_secs_f64().max(1e-6);
@@ -218,7 +196,7 @@ fn sparkline(world: &World, shown: &Series, other: &Series, quantity: Quantity) 
     let curve = |series: &Series| {
         series
             .iter()
-            .map(|(at, values)| [x(*at).min(1.0) as f32, ((values[which] - low) / (high - low)) as f32])
+            .map(|(at, value)| [x(*at).min(1.0) as f32, ((value - low) / (high - low)) as f32])
             .collect()
     };
     let minutes = SimDuration::from_secs((length.as_secs_f64() / 60.0).round().max(1.0) as u64 * 60);
@@ -226,8 +204,8 @@ fn sparkline(world: &World, shown: &Series, other: &Series, quantity: Quantity) 
         shown: curve(shown),
         baseline: curve(other),
         marks: marks.collect(),
-        labels: Some([quantity.format(low), quantity.format(high), format!("{} ago", span(minutes))]),
-        higher_is_worse: quantity == Quantity::Pending,
+        labels: Some([format(quantity, low), format(quantity, high), format!("{} ago", span(minutes))]),
+        higher_is_worse: quantity.better() == Better::Lower,
     }
 }
 

@@ -1,11 +1,56 @@
-//! The mean waits of a live cluster. They differ in which starts and which jobs count.
-//!
-//! The fourth one is [`World::mean_wait_per_start`]. The world keeps its sum, because charts sample it.
+//! The metrics that a live cluster has, which the first screen, the labs and figures read.
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::{JobRecord, JobState, World};
+
+use super::Metric;
+use crate::run_source::axis_begin;
+
+/// The queue length and the GPUs at work at one moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Load {
+    pub at: SimTime,
+    /// This includes jobs that can't be submitted, so that a partition never looks like a shorter queue.
+    pub pending: u32,
+    /// The GPUs that do useful work, and those that stalled jobs hold.
+    pub working: u32,
+    pub stuck: u32,
+}
+
+impl Load {
+    /// The charts show at most this many samples: an hour and the lead-in, until a long run's samples are thinned out.
+    const MOST: usize = 360 + Self::LEAD_IN;
+    const LEAD_IN: usize = 30;
+
+    /// The samples from a little before `since`, as far as the charts reach back, followed by the present.
+    pub fn recent(world: &World, since: SimTime) -> Vec<Self> {
+        let (begin, all) = (axis_begin(world.environment()), world.samples());
+        let latest = all.len().saturating_sub(Self::MOST)..all.len();
+        let first_after = latest.clone().find(|index| all[*index].at >= since).unwrap_or(latest.end);
+        let first = first_after.saturating_sub(Self::LEAD_IN).max(latest.start);
+        let samples = (first..latest.end).map(|index| all[index]);
+        let loads = samples.filter(|sample| sample.at >= begin).chain([world.figures()]).map(|sample| {
+            let stuck = world.stuck_at(sample.at);
+            let working = sample.busy.saturating_sub(stuck.busy);
+            Load { at: sample.at, pending: sample.queued(), working, stuck: stuck.all }
+        });
+        loads.collect()
+    }
+}
+
+impl Metric {
+    /// Its value at one moment of `world`, if a [`Load`] has it.
+    pub fn at(self, load: &Load, world: &World) -> Option<f64> {
+        match self {
+            Metric::PendingJobs => Some(load.pending.into()),
+            Metric::Working => Some(f64::from(load.working) / f64::from(world.units().max(1))),
+            _ => None,
+        }
+    }
+}
 
 /// [`MeanWait`](super::Metric::MeanWait), as in a replay that is stopped now.
 pub fn mean_wait(world: &World) -> Option<SimDuration> {
@@ -36,22 +81,16 @@ pub(crate) fn times_pending(world: &World) -> Vec<SimDuration> {
     times.into_iter().filter(|(job, _)| !is_replica(*job)).map(|(_, (pending, _))| pending).collect()
 }
 
-/// [`MeanWaitSoFar`](super::Metric::MeanWaitSoFar).
-pub fn mean_wait_so_far(world: &World) -> Option<SimDuration> {
-    let counts = |job: &&JobRecord| job.state == JobState::Pending || !job.placement.0.is_empty();
-    mean(world.cluster_state().jobs().values().filter(counts).map(|job| wait_so_far(world, job)))
-}
-
-/// [`MeanWaitOfAllJobs`](super::Metric::MeanWaitOfAllJobs), for one account, or for all if its name is empty.
-pub fn mean_wait_of_all_jobs(world: &World, account: &str) -> Option<SimDuration> {
+/// [`MeanTimeToStart`](super::Metric::MeanTimeToStart), for one account, or for all if its name is empty.
+pub fn mean_time_to_start(world: &World, account: &str) -> Option<SimDuration> {
     let jobs = world.cluster_state().jobs().values();
     let own = jobs.filter(|job| account.is_empty() || *job.spec.account == *account);
-    mean(own.map(|job| wait_so_far(world, job)))
+    mean(own.map(|job| time_to_start(world, job)))
 }
 
-/// The time from a job's submission to its latest start, or else to its end. A pending job counts its wait until now,
+/// The time from a job's submission to its latest start, or else to its end. A pending job counts until now,
 /// since starting nothing would otherwise look best.
-pub fn wait_so_far(world: &World, job: &JobRecord) -> SimDuration {
+pub fn time_to_start(world: &World, job: &JobRecord) -> SimDuration {
     let until = match job.state {
         JobState::Pending => world.now(),
         _ if job.attempt > 0 => job.started_at,

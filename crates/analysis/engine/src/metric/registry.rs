@@ -4,8 +4,9 @@
 //! to read it from a replay. `[Export 3]` makes it the third exported column. Programs rely on that order, so a new metric
 //! takes the next free position in each place.
 //!
-//! Add any data that a new metric needs to `crates/analysis/engine/src/trial/mod.rs`. To make it the subject of a What if question,
-//! name it in `crates/analysis/engine/src/what_if/conclusion.rs`. The statistics of `--metrics` are in
+//! Add any data that a new metric needs to `crates/analysis/engine/src/trial/mod.rs`, and read it from a live cluster in
+//! `crates/analysis/engine/src/metric/live.rs`. To make it the subject of a What if question, name it in
+//! `crates/analysis/engine/src/what_if/conclusion.rs`. The statistics of `--metrics` are in
 //! `crates/scheduling/scheduler/src/metrics/definition.rs` instead. Then regenerate the manual's tables.
 
 use serde::{Deserialize, Serialize};
@@ -65,8 +66,8 @@ macro_rules! metrics {
     };
 }
 
-/// For metrics that need more than a finished replay: those of the [live cluster](super::live).
-const fn measured_elsewhere(_: &Trial) -> Option<f64> {
+/// For metrics that only a [live cluster](super::live) has.
+const fn only_live(_: &Trial) -> Option<f64> {
     None
 }
 
@@ -97,13 +98,16 @@ metrics! {
         |trial| Some(trial.started()?.max_wait_secs);
     MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower, [],
         "The mean time pending before a start, over all starts so far. A requeued job counts once for each start, but one that a custom scheduler preempts counts once, with all of its time pending. The page shows it.",
-        measured_elsewhere;
-    MeanWaitSoFar: "mean_wait_so_far_s", "mean wait so far", Seconds, Lower, [],
-        "The mean time from a job's submission to its latest start, or until now if it is pending. Figures show it.",
-        measured_elsewhere;
-    MeanWaitOfAllJobs: "mean_wait_of_all_jobs_s", "mean wait of all jobs", Seconds, Lower, [],
-        "Like the mean wait so far, but a job that ended without starting counts too, with the time until its end. Labs show it.",
-        measured_elsewhere;
+        only_live;
+    MeanTimeToStart: "mean_to_start_s", "mean time to start", Seconds, Lower, [],
+        "The mean time from a job's submission to its latest start, to its end if it never started, or until now if it is pending. Labs show it.",
+        only_live;
+    PendingJobs: "pending_jobs", "pending jobs", Counted("jobs"), Lower, [],
+        "Jobs that are waiting to start. This includes those that the control plane hasn't accepted yet.",
+        only_live;
+    Working: "working_share", "live utilization", Share, Higher, [],
+        "The share of all GPUs that are doing useful work, or of CPUs on a cluster without GPUs. Those that stuck or restarting jobs hold don't count.",
+        only_live;
     MeanCompletion: "mean_completion_s", "mean completion time", Seconds, Lower, [Export 16, ReplayTable 4, Comparison 8, Sweep 1, MuchWorse 1],
         "The mean time from a job's submission to the end of its last attempt (JCT), for the jobs that finished.",
         |trial| Some(trial.completion?.mean_secs);

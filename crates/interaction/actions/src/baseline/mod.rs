@@ -5,7 +5,6 @@
 //! and for `switchyard run --baseline`, and [`BaselineView`] turns them into text.
 
 mod difference;
-mod load;
 mod reference;
 mod replayer;
 mod swap;
@@ -14,10 +13,10 @@ mod view;
 mod waits;
 
 pub use difference::{Course, Difference, Point, SETTLING};
-pub use load::Load;
 pub use reference::Reference;
 pub use replayer::{Effect, Replayer, Reply, Request};
 pub use swap::{Swap, undo};
+pub use switchyard_engine::metric::live::Load;
 use switchyard_model::SharedSort;
 use switchyard_sim::{Intervention, Scenario, World};
 pub use tally::{tally_hours_row, tally_row, tally_rows};

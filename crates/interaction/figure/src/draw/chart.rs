@@ -2,7 +2,7 @@
 
 use switchyard_actions::words::{counted, counted_are, ordinal};
 use switchyard_drawing::{Axis, Canvas, Color, Dots, Label, Line, LineChart, Plot, Point, Rect, steps};
-use switchyard_engine::metric::live::mean_wait_so_far;
+use switchyard_engine::metric::live::mean_wait;
 use switchyard_format::{capital, long_span};
 use switchyard_model::JobId;
 use switchyard_sim::JobState;
@@ -156,9 +156,8 @@ fn minutes(value: f64) -> String {
 
 /// Once the queue has emptied, its length no longer tells two runs apart.
 fn final_waits(scene: &Scene<'_>) -> Sentence {
-    let wait = |outcome: &Outcome| {
-        minutes(mean_wait_so_far(&outcome.world).unwrap_or_default().as_secs_f64() / 60.0)
-    };
+    let wait =
+        |outcome: &Outcome| minutes(mean_wait(&outcome.world).unwrap_or_default().as_secs_f64() / 60.0);
     let baseline = scene.outlook.baseline.as_ref();
     let would = baseline.map(|(other, change)| format!("{}, it would be {}.", capital(change), wait(other)));
     Sentence::new(format!("The mean wait was {}.", wait(&scene.outlook.own)), would.unwrap_or_default())

@@ -84,7 +84,7 @@ static VARIABLES: [(&str, Argument, Unit, Read); 44] = [
     ("priority", Argument::Account, Unit::Count, top_priority),
     ("outranked_by", Argument::Job, Unit::Count, outranked_by),
     ("start", Argument::Job, Unit::Moment, |f, job| started(record(f, job)?).map(SimTime::as_micros)),
-    ("wait", Argument::Job, Unit::Duration, |f, job| Some(live::wait_so_far(f.world, record(f, job)?).as_micros())),
+    ("wait", Argument::Job, Unit::Duration, |f, job| Some(live::time_to_start(f.world, record(f, job)?).as_micros())),
     ("limit", Argument::Job, Unit::Duration, |f, job| Some(record(f, job)?.spec.limit.as_micros())),
     ("queued", Argument::Job, Unit::Count, |f, job| count(record(f, job).filter(|job| job.state == JobState::Pending))),
     ("completed", Argument::Job, Unit::Count, |f, job| count(record(f, job).filter(|job| job.state == JobState::Finished(Outcome::Completed)))),
@@ -258,7 +258,7 @@ fn started(job: &JobRecord) -> Option<SimTime> {
 }
 
 fn mean_wait(facts: Facts<'_>, account: &str) -> Option<u64> {
-    live::mean_wait_of_all_jobs(facts.world, account).map(SimDuration::as_micros)
+    live::mean_time_to_start(facts.world, account).map(SimDuration::as_micros)
 }
 
 fn top_priority(facts: Facts<'_>, account: &str) -> Option<u64> {
