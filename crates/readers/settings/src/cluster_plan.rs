@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use switchyard_fabric::{Hardware, Profiles};
+use switchyard_fabric::Hardware;
 use switchyard_model::{CollectTree, Reliability, Repair, SimDuration};
 use switchyard_queues::Team;
 use switchyard_scheduler::Conditions;
@@ -106,10 +106,6 @@ impl ClusterPlan {
     /// The hardware model. Without it, a job runs at the same speed wherever it is placed.
     pub fn hardware(&self) -> Option<&Hardware> {
         self.spec.hardware()
-    }
-
-    pub fn profiles(&self) -> Profiles {
-        self.spec.profiles.clone().unwrap_or_else(Profiles::mixed)
     }
 
     pub fn seed(&self) -> u64 {

@@ -43,7 +43,7 @@ pub fn request(plan: &ClusterPlan, given: &PlanFiles) -> RunRequest {
         spec.load = Some(LoadScale::GpuPercent(plan.mix().load.into()));
     }
 
-    spec.profiles = plan.hardware().map(|_| plan.profiles());
+    spec.profiles.take_if(|_| plan.hardware().is_none());
     let trace_size = given.trace.as_ref().map(|(_, fleet)| {
         fleet.build().map_or((0, 0), |fleet| (fleet.nodes().len() as u32, fleet.capacity().gpus))
     });

@@ -94,12 +94,8 @@ impl ResolvedRun {
         }
         session.say_all(self.service_notes(instance));
         let has_profiles = instance.workload.jobs.iter().any(|job| Profiles::default().of(job).is_some());
-        let spec = &self.request.spec;
         if self.cluster.conditions.hardware.is_none() && has_profiles {
             session.say("The jobs have profiles, which only affect their speed with --hardware.".to_owned());
-        } else if spec.hardware().is_some() && spec.profiles.is_none() && !has_profiles {
-            let note = "No job has a profile, so placement doesn't affect speed. Use --profiles=mixed to assign profiles.";
-            session.say(note.to_owned());
         }
     }
 

@@ -34,9 +34,7 @@ impl ResolvedRun {
         scenario.hardware.clone_from(&conditions.hardware);
         if conditions.hardware.is_some() {
             scenario.nic_failover = !conditions.aborts_on_nic_failure;
-            if spec.profiles.is_some() {
-                scenario.profiles = conditions.profiles.clone();
-            }
+            scenario.profiles = conditions.profiles.clone();
         }
         if spec.has_any(Group::Failures) {
             scenario = scenario.with_reliability(conditions.reliability.clone());

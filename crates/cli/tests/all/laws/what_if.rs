@@ -59,7 +59,7 @@ fn the_changed_side_equals_a_baseline_with_that_setting() {
 fn other_hardware_gets_the_same_requests() {
     check("hardware", 16, |case| {
         let (old, new) = (case.draw_run(25), Hardware::preset(case.one_of(&Hardware::PRESETS)).unwrap());
-        case.set("speedup", format!("{}:1", new.name)).set("policy", "fcfs");
+        case.set("speedup", format!("{}:1", new.name)).set("policy", "fcfs").set("profiles", "trace");
         let answer = case.ask(&format!("hardware={}", new.name)).unwrap();
         // Half as many nodes may have too few CPUs for a job, and the answer then says so.
         if old.node.gpus < new.node.gpus && answer["headline"].as_str()?.contains("can never start") {

@@ -11,7 +11,10 @@ pub static HARDWARE: Setting = Setting {
     example: "dgx-b200",
     defaults: &[(Command, "none"), (NewVisit, "dgx-h100")],
     effect: effect!(Conditions, |hardware, run| {
-        // A scenario's own hardware keeps its NIC failover, but new hardware starts without it.
+        // A scenario's own hardware keeps its NIC failover and its profiles, but new hardware starts with their defaults.
+        if run.hardware.is_none() && hardware.is_some() {
+            run.profiles = Command.spec().profiles.unwrap_or_default();
+        }
         run.aborts_on_nic_failure |= run.hardware.is_none();
         run.hardware.clone_from(hardware);
     }),
@@ -25,9 +28,10 @@ pub static HARDWARE: Setting = Setting {
 };
 
 pub static PROFILES: Setting = Setting {
-    help: "How jobs communicate: mixed, data-parallel, tensor-parallel, moe, trace, off, a list of rules, or a file\n\n\
-           Only has an effect with --hardware. The default, trace, only uses the trace's profile column.",
+    help: "How jobs communicate: mixed, data-parallel, tensor-parallel, moe, trace, off, a list of rules, or a file [default: mixed]\n\n\
+           Only has an effect with --hardware. A job's own profile comes first, and trace uses no others.",
     example: "off",
+    defaults: &[(Command, "mixed")],
     effect: effect!(Conditions, |profiles, run| run.profiles.clone_from(profiles)),
     source: Source::TextOrFile,
     ignored: |run| {
