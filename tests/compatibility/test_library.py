@@ -65,7 +65,7 @@ def test_a_scheduler_sees_the_same_fields() -> None:
         schedule=schedule,
     )
     trace = [{"submit": 0, "runtime": 60, "limit": 120, "gpus": 2, "cpus": 1}]
-    replay = switchyard.replay(trace, nodes=2, cpus=8, gpus=4, scheduler=scheduler)
+    replay = switchyard.replay(trace, nodes=2, cpus=8, gpus=4, policy="easy", scheduler=scheduler)
     assert (replay.policy, replay.jobs["node_list"]) == ("easy+last", ["1"])
 
 
@@ -148,7 +148,7 @@ def test_a_scheduler_sees_the_ids_of_the_input_table() -> None:
 
 def test_a_scheduler_survives_its_leader() -> None:
     scheduler = switchyard.Scheduler(name="widest", priority=lambda job: job.gpus)
-    cluster = switchyard.Cluster(generate="yard:60:1", scheduler=scheduler)
+    cluster = switchyard.Cluster(generate="yard:60:1", policy="easy", scheduler=scheduler)
     cluster.advance("10min")
     cluster.inject({"crash_replica": cluster.state()["leader"]})
     cluster.advance("20min")

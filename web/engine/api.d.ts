@@ -32,7 +32,7 @@ interface CommonSettings {
   trace?: InputFile | InputFile[] | object[] | Record<string, ArrayLike<unknown>>;
   /** A synthetic workload, such as `yard:500:1`. */
   generate?: string;
-  /** A policy's name, with modifiers as in `easy+order=shortest`. The default is `easy`, or a Kubernetes dump's own scheduler. */
+  /** A policy's name, with modifiers as in `easy+order=shortest`. The default is `easy-machine`, or a Kubernetes dump's own scheduler. */
   policy?: string;
   /** The text of a Rhai script. */
   script?: string | InputFile;

@@ -38,7 +38,7 @@ RUNS = {
 @pytest.mark.parametrize(
     ("run", "sentence", "row"),
     [
-        ("replay", "Under easy, a job waits 30 s on average", "Mean wait 30 s"),
+        ("replay", "Under easy-machine, a job waits 30 s on average", "Mean wait 30 s"),
         ("compare", "Waits are shortest under easy: 30 s", "Mean wait 1.2 min 30 s"),
         ("what_if", "the mean wait drops from 30 s to 0 s", "Mean wait 30 s 0 s"),
     ],

@@ -34,7 +34,7 @@ impl Simulation {
     /// - `script` is the path or the text of a Rhai script.
     /// - `hardware`, `fleet`, `site` and `queues` also take the JSON that their files would contain.
     ///
-    /// The policy is `easy` unless a setting, a `slurm.conf` or a scenario says otherwise.
+    /// The policy is `easy-machine` unless a setting, a `slurm.conf` or a scenario says otherwise.
     pub fn set(mut self, key: &str, value: impl Into<Value>) -> Simulation {
         let same = |other: &str| other.replace('_', "-") == key.replace('_', "-");
         self.settings.retain(|(other, _)| !same(other));

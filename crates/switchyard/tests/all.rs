@@ -66,7 +66,7 @@ fn backfill_starts_the_short_job_in_the_gap() {
     let easy = three_jobs().replay().unwrap();
     assert_eq!(column(&easy.jobs(), "wait_s"), json!([0.0, 90.0, 0.0]));
     assert_eq!(column(&easy.jobs(), "backfilled"), json!([false, false, true]));
-    assert_eq!((easy.policy(), easy.metric("mean_to_last_start_s")), ("easy", Some(30.0)));
+    assert_eq!((easy.policy(), easy.metric("mean_to_last_start_s")), ("easy-machine", Some(30.0)));
 }
 
 #[test]

@@ -39,7 +39,7 @@ pub(crate) struct CompareArgs {
     /// slurm+bf_window=2880, kube-scheduler+preempt=never or easy+limits=exact. The name slurm-conf refers to the settings in
     /// --slurm-conf.
     #[arg(long, value_name = "NAME,...", value_delimiter = ',', help_heading = "Policy")]
-    #[arg(required_unless_present_any = ["policy", "slurm_conf", "scenario"], conflicts_with = "policy")]
+    #[arg(required_unless_present_any = ["policy", "slurm_conf", "scenario", "what_if"], conflicts_with = "policy")]
     pub(crate) policies: Vec<PolicySpec>,
 
     #[command(flatten)]

@@ -195,9 +195,9 @@ fn invalid_options_get_an_error_message() {
 }
 
 #[test]
-fn a_replay_defaults_to_easy() {
-    assert_eq!(starts("default", &[]), starts("default-named", &["--policy", "easy"]));
-    assert!(switchyard(&["replay", "--generate", "yard:9:1"]).out.starts_with("Under easy,"));
+fn a_replay_defaults_to_easy_machine() {
+    assert_eq!(starts("default", &[]), starts("default-named", &["--policy", "easy-machine"]));
+    assert!(switchyard(&["replay", "--generate", "yard:9:1"]).out.starts_with("Under easy-machine,"));
 }
 
 /// A trace that needs an impossibly large cluster is an input error.

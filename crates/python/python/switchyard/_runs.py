@@ -123,7 +123,7 @@ def replay(
             to use the `generate` or `mix` setting.
         scheduler: A priority function or a `Scheduler`, which replaces parts of the policy.
         **settings: The command's flags, such as `policy="fcfs"`, `nodes=16` or `script="my.rhai"`.
-            The default policy is `easy`, or a Kubernetes dump's own scheduler.
+            The default policy is `easy-machine`, or a Kubernetes dump's own scheduler.
     """
     # A calibrated replay is run twice.
     given = [settings.get(key) for key in ("calibrate", "slurm_conf", "site")]

@@ -20,9 +20,8 @@ pub const MOST_NODES: u32 = 2_048;
 /// The nodes that trained Llama 3, with eight GPUs each.
 pub const LLAMA3_NODES: u32 = 2_048;
 pub const MOST_TEAMS: usize = 50;
-/// The size and the policy of a cluster that no file describes.
+/// The size of a cluster that no file describes.
 pub const DEFAULT_NODES: u32 = 32;
-pub const DEFAULT_POLICY: &str = "easy-machine";
 /// The seed of the built-in scenes, chosen so that the queue reacts within seconds when backfill is turned off.
 pub const FIRST_SEED: u64 = 56;
 

@@ -52,6 +52,7 @@ use switchyard_model::{Repair, SimDuration};
 use switchyard_queues::Team;
 use switchyard_scheduler::Script;
 use switchyard_workload::{LimitModel, LoadScale, Shake};
+pub use table::DEFAULT_POLICY;
 pub use unused::{JobOrigin, Unused, Usage};
 pub use values::Lemons;
 

@@ -38,6 +38,13 @@ impl<T: Copy> PerHardware<T> {
         hardware.and_then(|hardware| self.listed(hardware)).or_else(unnamed)
     }
 
+    /// Gives the value that has no name to this hardware.
+    pub fn assign_to(&mut self, hardware: &Hardware) {
+        for (name, _) in self.0.iter_mut().filter(|(name, _)| name.is_none()) {
+            *name = Some(hardware.name.to_string());
+        }
+    }
+
     fn parse(text: &str, noun: &str, parse: fn(&str) -> Result<T, String>) -> Result<Self, String> {
         let mut values = Vec::new();
         for item in text.split(',') {

@@ -1,8 +1,8 @@
 //! The request that the New cluster form or a link makes.
 
 use switchyard_scheduler::Conditions;
-use switchyard_settings::cluster_plan::{ClusterPlan, DEFAULT_NODES, DEFAULT_POLICY};
-use switchyard_settings::{Defaults, Group, OF_CONF, PolicySpec, table};
+use switchyard_settings::cluster_plan::{ClusterPlan, DEFAULT_NODES};
+use switchyard_settings::{DEFAULT_POLICY, Defaults, Group, OF_CONF, PolicySpec, table};
 use switchyard_workload::LoadScale;
 
 use super::PlanFiles;

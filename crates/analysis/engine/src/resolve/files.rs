@@ -12,7 +12,7 @@ use switchyard_kube::Profile;
 use switchyard_model::{Fleet, FleetSpec, Names, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy};
-use switchyard_settings::{PolicySpec, RunSpec};
+use switchyard_settings::{CONFIGURED_POLICY, DEFAULT_POLICY, PolicySpec, RunSpec};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_site::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
 use switchyard_site::slurm_conf::SlurmConf;
@@ -79,16 +79,20 @@ impl Files {
         Ok(Files { scenario: Some(scenario), trace: Some(Arc::new(Trace::of(workload))), ..Files::default() })
     }
 
-    /// Gives a request without a policy the scheduler of its Kubernetes dump, or else `easy`. A scenario and a `slurm.conf`
-    /// have their own.
+    /// Gives a request without a policy the one of its scheduler configuration, that of its Kubernetes dump, or else the
+    /// default. A scenario and a `slurm.conf` have their own.
     pub fn choose_policy(&mut self, request: &mut RunRequest, session: &mut Session) -> Result<(), Error> {
         let RunRequest { spec, input, policies, .. } = request;
         if spec.policy.is_some() || !policies.is_empty() || self.scenario.is_some() || self.conf.is_some() {
             return Ok(());
         }
+        if input.scheduler_config.is_some() {
+            spec.policy = Some(PolicySpec::named(CONFIGURED_POLICY[0]));
+            return Ok(());
+        }
         let mut files = open_trace(input, session)?;
         let of_pods = pod_input::own_policy(&mut files)?.filter(|_| input.format.from.is_none());
-        spec.policy = Some(PolicySpec::named(of_pods.unwrap_or("easy")));
+        spec.policy = Some(PolicySpec::named(of_pods.unwrap_or(DEFAULT_POLICY)));
         self.opened = Some(files);
         Ok(())
     }

@@ -59,6 +59,15 @@ impl WhatIf {
         let asked = change.map(Change::spec).unwrap_or_default();
         asked.check_load().map_err(Error::Usage)?;
         session.expect_schedulers(asked.script.is_some());
+        // Another GPU needs a measured speedup, so a factor without a name can only be meant for it.
+        if let Some((old, new)) = request.spec.hardware.clone().flatten().zip(asked.hardware())
+            && let Some(speedup) = &mut request.spec.speedup
+            && old.gpu != new.gpu
+            && asked.speedup.is_none()
+            && speedup.listed(&old).or(speedup.listed(new)).is_none()
+        {
+            speedup.assign_to(new);
+        }
         if request.policies.len() + usize::from(request.spec.policy.is_some()) > 1 {
             return refuse!("for a what-if question, --policies must name exactly one policy, the baseline");
         }

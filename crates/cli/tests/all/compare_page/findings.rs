@@ -16,7 +16,6 @@ use switchyard_test_data::trace_path;
 
 use super::shell;
 use super::sites::picked;
-use crate::common::sentences_with;
 
 fn pair(sides: [&str; 2]) -> Question {
     Question::Pair(sides.map(str::to_owned))

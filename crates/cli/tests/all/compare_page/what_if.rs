@@ -163,3 +163,39 @@ fn the_compare_tab_splits_a_mix_as_the_command_does() {
     )
     .assert_same_report();
 }
+
+/// The form fills in every field, but someone who types the command only gives the few that they have chosen.
+#[test]
+fn a_command_with_only_the_chosen_options_agrees_with_the_form() {
+    let folder = crate::common::scratch("few-options");
+    fs::create_dir_all(&folder).unwrap();
+    for (hardware, mix, question) in [
+        ("gb200-nvl72", "distributed", "placement=block"),
+        ("dgx-h100", "research", "limits=exact"),
+        ("pcie", "small", "nodes=+2"),
+    ] {
+        let mut builder = ClusterBuilder::for_new_cluster(&RunSource::small_cluster(), 32, &Import::default());
+        for (key, text) in [("hardware", hardware), ("nodes", "4"), ("workload", mix)] {
+            builder.set(key, text).unwrap();
+        }
+        builder.ask(question);
+        let typed =
+            format!("switchyard compare --hardware {hardware} --nodes 4 --mix {mix} --what-if {question}");
+        let [typed, copied] =
+            [typed, builder.command().unwrap()].map(|line| shell(&folder, &format!("{line} --json")));
+        assert!(typed == copied, "{}", builder.command().unwrap());
+    }
+}
+
+#[test]
+fn an_option_that_only_has_one_use_gets_it() {
+    let ask = |speedup| {
+        let cluster =
+            "--hardware dgx-h100 --generate yard:30:1 --nodes 8 --what-if hardware=pcie --json --speedup";
+        crate::common::switchyard(
+            &[&["compare"], &Vec::from_iter(cluster.split(' '))[..], &[speedup]].concat(),
+        )
+        .out
+    };
+    assert!(ask("0.5").contains("headline") && ask("0.5") == ask("pcie:0.5"));
+}

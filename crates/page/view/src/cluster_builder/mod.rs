@@ -32,9 +32,9 @@ use switchyard_engine::what_if::{Change, Cluster};
 use switchyard_fabric::Hardware;
 use switchyard_model::Price;
 use switchyard_scheduler::Policy;
-use switchyard_settings::cluster_plan::{ClusterPlan, MOST_NODES};
+use switchyard_settings::cluster_plan::{ClusterPlan, FIRST_SEED, MOST_NODES};
 use switchyard_settings::mix::{Mix, MixKind};
-use switchyard_settings::{FrontEnd, JobOrigin, PolicySpec, Setting, table};
+use switchyard_settings::{Defaults, FrontEnd, JobOrigin, PolicySpec, Setting, table};
 use switchyard_workload::LoadScale;
 pub use teams::TeamTable;
 pub use view::{Choice, ClusterBuilderView, Input, QuestionsView, Row, Stage};
@@ -107,7 +107,7 @@ impl ClusterBuilder {
     }
 
     /// The form for a visitor who opens it to describe a new cluster. The built-in clusters are overloaded or paced so that their
-    /// scene has a queue, which would distort every answer. A cluster that someone planned keeps its jobs.
+    /// scene has a queue, which would distort every answer, so they get the command's load and seed. A cluster that someone planned keeps its jobs.
     pub fn for_new_cluster(source: &RunSource, nodes: u32, import: &Import) -> ClusterBuilder {
         let mut builder = ClusterBuilder::new(source, nodes, import);
         let is_built_in = source.plan().is_none_or(|planned| {
@@ -120,6 +120,9 @@ impl ClusterBuilder {
         if is_built_in {
             builder.plan.spec.mix = ClusterPlan::small_cluster().spec.mix;
             builder.plan.set_load(Mix::STEADY_LOAD);
+            if builder.plan.seed() == FIRST_SEED {
+                builder.plan.spec.seed = Defaults::Command.spec().seed;
+            }
         }
         builder.calibration.get_or_insert_default();
         builder

@@ -7,12 +7,14 @@ use crate::Group::Policy;
 use crate::policy::part_name;
 use crate::{Effect, PolicyStep, Setting, Source, Usage, values};
 
+/// The policy of a run that neither a setting nor a file gives one. It isn't among the row's defaults, which would override files.
+pub const DEFAULT_POLICY: &str = "easy-machine";
 const PREEMPTION_TYPES: [&str; 4] = ["qos", "partition", "none", "never"];
 
 pub static POLICY: Setting = Setting {
     help: "Scheduling policy (see `switchyard policies`)\n\n\
            Append +KEY=VALUE to modify it, as in easy+order=shortest, slurm+bf_window=2880 or easy+limits=exact. The name \
-           slurm-conf refers to the settings in --slurm-conf. Without that file or a scenario, replay defaults to easy, or to \
+           slurm-conf refers to the settings in --slurm-conf. Without that file or a scenario, the default is easy-machine, or \
            a Kubernetes dump's own scheduler.",
     choices: || NamedPolicy::all().map(|entry| entry.name).collect(),
     example: "easy+order=shortest",
