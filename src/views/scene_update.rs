@@ -73,6 +73,9 @@ pub(super) fn update_scene(
     mut shown: Local<Option<Source>>,
 ) {
     let is_twin_behind = simulation.is_twin_behind();
+    let twin = simulation.twin().map(|twin| twin.time().world());
+    let most_racks =
+        twin.into_iter().chain([simulation.world()]).map(|world| world.fleet().racks().len()).max();
     let run = &{ simulation.run_id };
     let (time, playback, scene_builder) = simulation.for_scene();
     let (world, messages) = (time.world(), playback.shows_messages() && split.panes.is_none());
@@ -102,7 +105,8 @@ pub(super) fn update_scene(
     let staging = split.panes.map_or(staging, |[main, _]| {
         let pointed_at = if let Some(Thing::Job(job)) = hovered.0 { Some(job) } else { None };
         let pinned_job = pointed_at.or(staging.selected_job).or(focus.pinned_job);
-        Staging { pane: Some(main.pane), hides_replicas: true, pinned_job, ..Staging::default() }
+        let least_racks = most_racks.unwrap_or(0);
+        Staging { pane: Some(main.pane), hides_replicas: true, pinned_job, least_racks, ..Staging::default() }
     });
     let panel = observed.scene.panel.as_ref();
     let staging = panel.map_or(staging, |panel| panel.adjust(staging));

@@ -1,4 +1,4 @@
-//! The labels over two clusters: the marked job on each, and a scheduler without backfill.
+//! The labels over two clusters: the marked job on each, added nodes, and a scheduler without backfill.
 
 use bevy::prelude::*;
 use switchyard_cluster3d::camera::Projection;
@@ -7,7 +7,7 @@ use switchyard_view::captions::{Anchor, Note, inscribed_bounds, scenery_bounds};
 use switchyard_view::layout::inscriptions::inscriptions;
 use switchyard_view::scene_notes::{Priority, SceneNote};
 use switchyard_view::scene_state::SceneState;
-use switchyard_view::scenes::side_by_side::{job_note, order_note};
+use switchyard_view::scenes::side_by_side::{added_note, job_note, order_note};
 
 use super::labeling::{Labeling, Placed};
 use super::steady::Steady;
@@ -28,9 +28,10 @@ pub(super) fn draw(
     let mut labeling =
         Labeling { overlay: Overlay::new(ctx, main.scene.union(other.scene)), scene, projection, steady };
     let mut placed = Vec::new();
-    for (room, world, scene, projection) in [
-        (main.scene, simulation.world(), scene, projection),
-        (other.scene, twin.time().world(), second.scene(), second.projection()),
+    let (own, twins) = (simulation.world(), twin.time().world());
+    for (room, [world, beside], scene, projection) in [
+        (main.scene, [own, twins], scene, projection),
+        (other.scene, [twins, own], second.scene(), second.projection()),
     ] {
         (labeling.scene, labeling.projection) = (scene, projection);
         labeling.overlay.move_to(room);
@@ -39,6 +40,7 @@ pub(super) fn draw(
         let note = match scene.staging.pinned_job {
             _ if !has_notes => None,
             Some(job) => Some((job_note(world, job, has_reason), Priority::Required)),
+            None if let Some(note) = added_note(world, beside) => Some((note, Priority::Required)),
             None if twin.is_baseline() || (room.size() - ROOMY).min_elem() < 0.0 => None,
             None => order_note(world).map(|note| (note, Priority::Normal)),
         };

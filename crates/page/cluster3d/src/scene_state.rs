@@ -89,6 +89,11 @@ pub struct SceneState {
 }
 
 impl SceneState {
+    /// The number of racks that the floor is laid out for. The last places may be empty.
+    pub const fn floor_size(&self) -> usize {
+        if self.racks.len() > self.staging.least_racks { self.racks.len() } else { self.staging.least_racks }
+    }
+
     /// A node's host name.
     pub fn node_name(&self, id: NodeId) -> String {
         self.node_names.get(id.index()).map_or_else(|| format!("node {id}"), ToString::to_string)

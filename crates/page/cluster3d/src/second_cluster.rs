@@ -55,7 +55,7 @@ impl SecondCluster {
         let known = self.whole.filter(|(other, _)| *other == key);
         let whole = known.map_or_else(|| home(self.scene(), place.size(), cues.canvas.y), |(_, whole)| whole);
         self.whole = Some((key, whole));
-        // The two views are equal unless the clusters differ in size.
+        // The two views are equal unless the clusters have different hardware, or their places differ in size.
         let view = View {
             target: orbit.now.target + (whole.target - orbit.whole.target),
             yaw_deg: orbit.now.yaw_deg + (whole.yaw_deg - orbit.whole.yaw_deg),
@@ -68,7 +68,7 @@ impl SecondCluster {
             cues.canvas,
             place.center(),
         ));
-        self.picture().rack_scale = rack_scale(self.scene().racks.len());
+        self.picture().rack_scale = rack_scale(self.scene().floor_size());
 
         let world = &mut self.world;
         world.resource_mut::<Projection>().set_if_neq(projection);

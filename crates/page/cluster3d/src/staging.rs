@@ -66,6 +66,8 @@ pub struct Staging {
     pub is_hero: bool,
     /// Set if the cluster is one of two on the page. Its queue is then closer, and the pinned job is outlined.
     pub pane: Option<Pane>,
+    /// The floor has places for at least this many racks, so that two clusters of different sizes get one layout and one camera.
+    pub least_racks: usize,
 }
 
 /// Where the racks stand in their half of the page.

@@ -88,6 +88,7 @@ impl Attention<'_> {
                 && is_narrow
                 && room.y > room.x * if is_about_racks { 0.62 } else { 0.92 },
             stacks_few_racks: false,
+            least_racks: 0,
             has_corner_button: self.has_all_controls
                 && lab.is_none()
                 && !has_details

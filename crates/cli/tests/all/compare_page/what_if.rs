@@ -174,7 +174,8 @@ fn a_command_with_only_the_chosen_options_agrees_with_the_form() {
         ("dgx-h100", "research", "limits=exact"),
         ("pcie", "small", "nodes=+2"),
     ] {
-        let mut builder = ClusterBuilder::for_new_cluster(&RunSource::small_cluster(), 32, &Import::default());
+        let mut builder =
+            ClusterBuilder::for_new_cluster(&RunSource::small_cluster(), 32, &Import::default());
         for (key, text) in [("hardware", hardware), ("nodes", "4"), ("workload", mix)] {
             builder.set(key, text).unwrap();
         }

@@ -87,7 +87,7 @@ fn steer(
 ) {
     let (orbit, scene, canvas) = (orbit.into_inner(), &scene.0, cues.canvas);
     let fitted = Fitted::new(scene, cues.shot, free_rect(&free, canvas).size(), canvas);
-    orbit.nearest = DISTANCE.0 * rack_scale(scene.racks.len());
+    orbit.nearest = DISTANCE.0 * rack_scale(scene.floor_size());
     // The initial link may open before the canvas is sized.
     let link_scale = (LINK_ASPECT * canvas.y / canvas.x.max(1.0)).clamp(1.0, 4.0);
     let change = link_scale / std::mem::replace(&mut orbit.link_scale, link_scale);
@@ -193,5 +193,5 @@ fn aim(
         size,
         free_rect(&free, size).center(),
     )));
-    picture.rack_scale = rack_scale(scene.0.racks.len());
+    picture.rack_scale = rack_scale(scene.0.floor_size());
 }

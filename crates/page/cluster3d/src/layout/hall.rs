@@ -68,7 +68,7 @@ impl Hall {
 
     /// The hall as it is drawn. A portrait page has half as many columns of pods, at the same scale.
     pub fn in_scene(scene: &SceneState) -> Option<Hall> {
-        let hall = Hall::of(scene.racks.len())?;
+        let hall = Hall::of(scene.floor_size())?;
         let stacks = scene.staging.is_portrait && hall.columns > 2;
         Some(if stacks { Hall { columns: hall.columns.div_ceil(2), is_stacked: true, ..hall } } else { hall })
     }

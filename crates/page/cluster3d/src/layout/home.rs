@@ -17,7 +17,7 @@ use super::parts::{boxes_of, rack_bounds};
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::projection::{Projection, on_picture_plane};
-use super::racks::{FloorPlan, PlacedRack, placed_racks, spine_poses};
+use super::racks::{FloorPlan, PlacedRack, floor_places, placed_racks, spine_poses};
 use super::services::service_bounds;
 use super::wires::{Wiring, is_on_floor};
 use crate::scene_state::SceneState;
@@ -201,7 +201,7 @@ pub fn racks(scene: &SceneState, first: RackId, last: RackId, free: Vec2, canvas
         return home(scene, free, canvas_height);
     }
     let yaw = yaws.iter().sum::<f32>() / yaws.len() as f32;
-    fit(&points, rack_scale(scene.racks.len()), (yaw, HOME_PITCH_DEG), free * 0.96, canvas_height)
+    fit(&points, rack_scale(scene.floor_size()), (yaw, HOME_PITCH_DEG), free * 0.96, canvas_height)
 }
 
 /// The view of a job, and of the racks on either side of a node.
@@ -212,7 +212,7 @@ fn near_job(
     free: Vec2,
     canvas_height: f32,
 ) -> Option<View> {
-    let first = scene.find_node(node).filter(|_| Hall::of(scene.racks.len()).is_none())?.0.saturating_sub(1);
+    let first = scene.find_node(node).filter(|_| Hall::of(scene.floor_size()).is_none())?.0.saturating_sub(1);
     let mut boxes = boxes_of(scene, job);
     boxes.extend(placed_racks(scene).iter().skip(first).take(3).map(rack_bounds));
     let points: Vec<Vec3> = boxes.iter().flat_map(Bounds::corners).collect();
@@ -268,11 +268,11 @@ pub fn network(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     {
         points.extend([-0.6, 0.6].map(|x| pose.world(size * Vec3::new(x, 3.0, 0.0))));
     }
-    let pitch = if Hall::of(scene.racks.len()).is_some() { 32.0 } else { 19.0 };
+    let pitch = if Hall::of(scene.floor_size()).is_some() { 32.0 } else { 19.0 };
     fit_within(
         camera_reach(scene),
         &points,
-        rack_scale(scene.racks.len()),
+        rack_scale(scene.floor_size()),
         (0.0, pitch),
         free * 0.96,
         canvas_height,
@@ -281,7 +281,13 @@ pub fn network(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
 
 /// The points that the view of the whole cluster must include.
 fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
-    let racks = placed_racks(scene);
+    let mut racks = placed_racks(scene);
+    // An empty place counts as if it had a rack like the first.
+    if let Some(&first) = racks.first() {
+        racks.extend(
+            floor_places(scene).split_off(racks.len()).into_iter().map(|place| PlacedRack { place, ..first }),
+        );
+    }
     let rows = racks.chunk_by(|a, b| (a.place.pod, a.place.row) == (b.place.pod, b.place.row));
     let mut boxes: Vec<Bounds> = rows
         .flat_map(|row| [0, row.len() / 2, row.len() - 1].map(|index| rack_bounds(&row[index])))

@@ -156,7 +156,7 @@ pub fn state_labels(scene: &SceneState) -> Vec<Label> {
 
 /// What is going on in the racks: a hall's largest job, and the next lease to expire.
 pub fn state_callouts(scene: &SceneState, is_visible: &dyn Fn(Vec3) -> bool) -> Vec<Callout> {
-    let names_main_job = Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1)
+    let names_main_job = Hall::of(scene.floor_size()).is_some_and(|hall| hall.pod_count() > 1)
         && (scene.staging.labels_main_job || !scene.staging.hides_queue);
     let job = names_main_job.then(|| main_job(scene, is_visible)).flatten();
     job.into_iter().chain(control_labels::next_lease(scene)).collect()
@@ -197,7 +197,7 @@ pub(super) fn room_below_queue(scene: &SceneState) -> Option<Vec3> {
 
 /// The labels of the first screen, which also name the parts of the scene.
 pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
-    let (mut out, hall) = (state_labels(scene), Hall::of(scene.racks.len()));
+    let (mut out, hall) = (state_labels(scene), Hall::of(scene.floor_size()));
     let plan = FloorPlan::of(scene);
     for label in out.iter_mut().filter(|label| label.kind == LabelKind::Leader && !scene.staging.is_narrow) {
         label.text += " (starts jobs)";

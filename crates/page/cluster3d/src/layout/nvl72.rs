@@ -19,7 +19,7 @@ pub const COPPER_RODS: u8 = 9;
 
 /// Whether the racks stand apart and show their spines. In a hall, they stand in rows like any others.
 pub const fn are_turned(scene: &SceneState) -> bool {
-    scene.hardware.build.rack_switches > 0 && scene.racks.len() <= RACKS_IN_FIRST_ROW
+    scene.hardware.build.rack_switches > 0 && scene.floor_size() <= RACKS_IN_FIRST_ROW
 }
 
 /// The pose of the rack that is so many places to the right of the middle.
@@ -44,7 +44,7 @@ pub(super) fn label_room(scene: &SceneState) -> Vec<Vec3> {
     if !are_turned(scene) {
         return Vec::new();
     }
-    let first = pose((1.0 - scene.racks.len() as f32) / 2.0).at;
+    let first = pose((1.0 - scene.floor_size() as f32) / 2.0).at;
     if scene.staging.is_narrow {
         return vec![first.with_y(3.4)];
     }

@@ -32,7 +32,7 @@ fn has_failed(node: &Node) -> bool {
 /// Each of the `numbered` nodes has a pin of its own, even after its repair.
 pub fn pins(scene: &SceneState, projection: &Projection, numbered: &[NodeId]) -> Vec<Pin> {
     let mut pins: Vec<Pin> = Vec::new();
-    if Hall::of(scene.racks.len()).is_none() || scene.hardware.open.is_some() {
+    if Hall::of(scene.floor_size()).is_none() || scene.hardware.open.is_some() {
         return pins;
     }
     let name = |node| {

@@ -171,16 +171,16 @@ impl FloorPlan {
     pub fn of(scene: &SceneState) -> Self {
         match Hall::in_scene(scene) {
             Some(hall) => FloorPlan::Hall(hall),
-            None if nvl72::are_turned(scene) => FloorPlan::Turned(scene.racks.len()),
+            None if nvl72::are_turned(scene) => FloorPlan::Turned(scene.floor_size()),
             // Switches and their cables take the room above the racks.
             None if scene.staging.stacks_racks
-                && scene.racks.len() > if scene.staging.stacks_few_racks { 2 } else { 4 }
+                && scene.floor_size() > if scene.staging.stacks_few_racks { 2 } else { 4 }
                 && !scene.staging.shows_cables
                 && scene.hardware.network.is_none() =>
             {
-                FloorPlan::Tiers(scene.racks.len())
+                FloorPlan::Tiers(scene.floor_size())
             }
-            None => FloorPlan::Arc(scene.racks.len()),
+            None => FloorPlan::Arc(scene.floor_size()),
         }
     }
 
@@ -237,12 +237,19 @@ impl FloorPlan {
 
 /// The places of the racks, pod by pod, from left to right and from the front row to the back.
 pub fn rack_places(scene: &SceneState) -> Vec<RackPlace> {
+    let mut places = floor_places(scene);
+    places.truncate(scene.racks.len());
+    places
+}
+
+/// Like [`rack_places`], followed by the places that are empty.
+pub(super) fn floor_places(scene: &SceneState) -> Vec<RackPlace> {
     // Every frame asks several times for the same places, and a large cluster has hundreds.
     thread_local!(static LAST: RefCell<(FloorPlan, Vec<RackPlace>)> = const { RefCell::new((FloorPlan::Arc(0), Vec::new())) });
     let plan = FloorPlan::of(scene);
     LAST.with_borrow_mut(|last| {
         if last.0 != plan {
-            *last = (plan, (0..scene.racks.len()).map(|rack| plan.place(rack)).collect());
+            *last = (plan, (0..scene.floor_size()).map(|rack| plan.place(rack)).collect());
         }
         last.1.clone()
     })

@@ -177,7 +177,7 @@ fn lost(scene: &SceneState, begin: f32) -> Vec<Burst> {
 /// A message to or from a node has the scale of the racks.
 fn scale_of(scene: &SceneState, message: &Message) -> f32 {
     let has_node = [message.from, message.to].iter().any(|end| matches!(end, Endpoint::Node(_)));
-    if has_node { rack_scale(scene.racks.len()) } else { 1.0 }
+    if has_node { rack_scale(scene.floor_size()) } else { 1.0 }
 }
 
 fn material(message: &Message) -> MaterialId {

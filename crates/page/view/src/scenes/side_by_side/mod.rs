@@ -18,7 +18,7 @@ use self::divergence::Search;
 use self::results::Results;
 pub use self::sides::{Counts, SideView, SidesView};
 pub use self::surveys::{Answer, Surveys};
-pub use self::words::{job_note, order_note};
+pub use self::words::{added_note, job_note, order_note};
 use super::{Button, ButtonIcon, Choice, Menu, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;
 use crate::situation::Situation;

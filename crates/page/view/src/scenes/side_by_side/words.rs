@@ -2,7 +2,7 @@
 
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{capitalised, minute, node_name};
+use switchyard_actions::words::{capitalised, counted, minute, node_name};
 use switchyard_controls::findings::Verdict;
 use switchyard_controls::intent::{Intent, Tab};
 use switchyard_controls::scenes::side_by_side::Pair;
@@ -177,4 +177,11 @@ pub fn order_note(world: &World) -> Option<Note> {
     let is_strict =
         !policy.discipline.binds_pods() && !policy.hooks().schedule && policy.textbook().is_none();
     is_strict.then(|| Note::at(Thing::Signal, Tone::Plain, "Jobs start strictly in order"))
+}
+
+/// Marks the nodes that one side has and the `other` lacks.
+pub fn added_note(world: &World, other: &World) -> Option<Note> {
+    let added = world.fleet().nodes().get(other.fleet().nodes().len()..)?;
+    let text = counted(added.len() as u64, "added node");
+    Some(Note::at(Thing::Node(added.last()?.id), Tone::Good, text))
 }
