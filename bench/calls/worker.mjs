@@ -64,7 +64,7 @@ await time({
     const acts = readScenario().interventions;
     repeat(start('baseline'), { acts, at: Number.parseInt(acts.at(-1).at, 10) * 1e6 }, 'Done');
   },
-  'survey two policies': () => repeat(start('survey'), { Pair: POLICIES }, 'is_done'),
+  'survey two policies': () => repeat(start('survey'), { Changes: POLICIES }, 'is_done'),
   'survey the levers': () => repeat(start('survey'), { Levers: POLICIES[1] }, 'is_done'),
   'check a replay': () => start('replay-check', traceRun(true))({ excluded: [] }),
   scoreboard: () => start('scoreboard')({ limits: 'as-given' }),

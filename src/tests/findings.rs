@@ -1,11 +1,11 @@
 //! The ways into Side by side, and the workers behind its strip and its report.
 
 use switchyard_controls::intent::{ClusterBuilderIntent, Intent, Tab};
-use switchyard_controls::scenes::side_by_side::{Pair, Side};
+use switchyard_controls::scenes::side_by_side::{Pair, Proposal, Side};
 
 use super::TestApp;
 use crate::features::compare::Comparison;
-use crate::navigation::link::switchyard_open_link;
+use crate::navigation::link::{switchyard_link, switchyard_open_link};
 
 /// A handful of jobs, which take no time to compare.
 const SMALL: &str = "v=1&lab=backfill&questions=0&paused=1";
@@ -84,4 +84,18 @@ fn a_what_if_answer_opens_with_its_change_on_the_right() {
     assert!(app.go(true));
     assert!(app.page().has_builder());
     assert_eq!(question(&app), "nodes=3");
+}
+
+#[test]
+fn a_chosen_change_stays_in_the_list_and_plays_from_where_the_queues_differ() {
+    let mut app = opened("v=2&scene=compare&paused=1");
+    let baseline = Side::current().with("backfill", "off");
+    for change in [Proposal::MoreNodes(4), Proposal::Scheduler("Kueue", "kueue")] {
+        app.act([Pair::watch(&change.applied_to(&baseline).unwrap())]);
+        app.run_until(|state| state["now_micros"].as_u64() > Some(600_000_000));
+    }
+    let link = switchyard_link();
+    assert!(link.contains("changes=backfill-on,more-nodes:4,kueue"), "{link}");
+    app.act([Pair::clear_list()]);
+    assert!(!switchyard_link().contains("changes="));
 }

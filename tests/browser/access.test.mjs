@@ -94,10 +94,10 @@ test("Details' tables have rows and headings, and the focus stays in one when it
 });
 
 test('on the smallest phone, no button is smaller than 24 pixels', async (t) => {
-  for (const scene of ['operations', 'compare']) {
+  for (const scene of ['operations', 'compare&changes=more-nodes:4,small-first,exact-limits']) {
     const visited = await visitReady(t, { hash: `v=1&scene=${scene}&paused=1`, settings: { viewport: { width: 320, height: 568 } } });
     await visited.press('Choose from the chart');
-    await visited.untilText(/sinfo|Workload/, 'Choose from the chart');
+    await visited.untilText(/sinfo|4 more nodes/, 'Choose from the chart');
     const small = await visited.page.locator('.text button').evaluateAll((all) => all
       .filter((button) => Math.min(button.getBoundingClientRect().width, button.getBoundingClientRect().height) < 24).map((button) => button.ariaLabel ?? button.textContent));
     assert.deepEqual(small, [], scene);

@@ -23,7 +23,7 @@ const ESSENTIALS = {
   jobs: [/^Next event/, /^Mean/],
   quotas: [/^Reclaim/, /^The lender's wait/],
   nvl72: [/Two racks/, /^Time to finish/],
-  compare: [/^What matters/, /^Mean wait/],
+  compare: [/^Add a change/, /^Mean wait/],
   forecast: [/^Try resuming/, /^Likely start/],
   scheduler: [/^Run/, /^Mean wait/],
   operations: [/^Stall/, /^Started so far/],

@@ -52,21 +52,31 @@ async function save(visited, item) {
   return readFile(await download.path(), 'utf8');
 }
 
-test('a comparison can be canceled, and its report equals its command line's', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&scene=compare&paused=1&strip=levers' });
+test('four clicks answer whether more nodes or exact time limits help, and a link keeps both answers', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=2&scene=compare&paused=1' });
+  for (const name of ['Add a change', '4 more nodes', 'Add a change', 'Exact time limits']) await visited.press(name);
+  const untilBothAnswers = async () => {
+    await visited.untilText(/4 more nodes: \d+ min\. \w+ jobs gain most/);
+    await visited.untilText(/Exact time limits: 100 min\. No job starts at a different time/);
+  };
+  await untilBothAnswers();
+  await visited.page.reload();
+  await visited.ready();
+  await untilBothAnswers();
+  assertNoErrors(visited);
+});
+
+test('a comparison can be canceled, and its report equals the one that its command writes', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=compare&paused=1&left=current&right=current&strip=levers' });
   const { page } = visited;
-  await visited.untilText(/backfill had the largest effect/);
-  await visited.press(/^Make limits exact: \+19%/);
-  await visited.untilText(/Mean wait, all workloads: 19% longer/);
-  await visited.press('What matters most?');
-  await visited.untilText(/Waits are longer in 10 of 11 workloads/);
-  await visited.untilText(/With exact limits, these jobs wait \d+ min on average, not 20 min/);
+  await visited.press(/^Exact time limits: \d+ min/);
+  await visited.untilText(/With exact time limits, these jobs wait \d+ min on average, not 20 min/);
+  await visited.until('all answers', (state) => state.findings.stage === 'done');
   await visited.act({ compare: 'copy_command' });
   await visited.untilText(/Copied a command/);
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /--seeds 0\.\.10 --policies .*limits=exact/);
   await visited.act({ side_by_side: ['fcfs', 'easy-machine'] });
-  await visited.untilText(/Waits are shorter in all 11 workloads/);
-  await visited.press(/^Workload 3:/);
+  await visited.until('the answer', (state) => /shorter in all 11 workloads/.test(state.findings.words));
   await visited.act('toggle_dock');
 
   // The page only hears of the first two replays, so the comparison can't finish before it is canceled.

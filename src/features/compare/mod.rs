@@ -107,6 +107,7 @@ impl Comparison {
         if let Some(sides) = sides {
             let seek = opening.map(|at| Intent::GoTo { secs: at.as_secs_f64() });
             self.to_send = [Intent::CloseDetails, Pair::play(&sides)].into_iter().chain(seek).collect();
+            self.to_send.extend(sides[1].change.is_some().then(|| Pair::watch(&sides[1])));
         }
     }
 

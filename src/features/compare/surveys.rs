@@ -1,9 +1,9 @@
-//! Runs the worker behind the strip and the leading number of Side by side.
+//! Runs the worker behind the list of changes and the leading number of Side by side.
 
 use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_controls::findings::{Findings, Question};
-use switchyard_controls::intent::CompareIntent;
+use switchyard_controls::intent::{CompareIntent, Intent};
 use switchyard_engine::compare::Subject;
 use switchyard_view::announce::Topic;
 use switchyard_view::compare::needs_files;
@@ -16,7 +16,7 @@ use crate::features::Routed;
 use crate::platform::browser::Command;
 use crate::platform::worker::Worker;
 use crate::state::extras::StateExtras;
-use crate::state::messages::{Announce, Notice};
+use crate::state::messages::{Announce, IntentMessage, Notice};
 use crate::state::redraw::RedrawState;
 
 /// The worker gets this many requests ahead, so that it doesn't wait for a frame after each workload.
@@ -34,16 +34,18 @@ pub(crate) struct Surveying {
     followed: Option<(u64, u64)>,
     /// When the headline began to ask its question, in seconds.
     asked_at: f64,
+    /// Whether the run has yet to go to the moment at which the queues differ most.
+    seeks_peak: bool,
 }
 
 pub(super) fn update(
     state: ResMut<Surveying>,
     (simulation, time): (Res<Simulation>, Res<Time<Real>>),
     mut intents: MessageReader<Routed<CompareIntent>>,
-    mut out: Outputs,
+    (mut out, mut sent): (Outputs, MessageWriter<IntentMessage>),
     (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
 ) {
-    let (Surveying { surveys, revision, worker, followed, asked_at }, source) =
+    let (Surveying { surveys, revision, worker, followed, asked_at, seeks_peak }, source) =
         (state.into_inner(), &simulation.source);
     let Some(pair) = pair_of(&simulation) else {
         intents.clear();
@@ -57,7 +59,9 @@ pub(super) fn update(
         if surveys.follow(source) {
             *worker = None;
         }
-        surveys.is_question_unread = !surveys.is_answered(pair, source);
+        surveys.is_question_unread =
+            !pair.seeks_peak && !matches!(surveys.playing(pair), Some(Ok((findings, _))) if findings.is_done);
+        *seeks_peak = pair.seeks_peak;
     }
     // While the run hurries to a moment, the caption may be about that instead.
     if changed || simulation.playback.goal().is_some() {
@@ -66,8 +70,8 @@ pub(super) fn update(
         (surveys.is_question_unread, changed) = (false, true);
     }
     for Routed(intent) in intents.read() {
-        match (intent, surveys.answer(&Surveys::shown(pair, source))) {
-            (CompareIntent::CopyCommand, Some(Ok(findings))) if !findings.command.is_empty() => {
+        match (intent, surveys.playing(pair)) {
+            (CompareIntent::CopyCommand, Some(Ok((findings, _)))) if !findings.command.is_empty() => {
                 out.browser.run(Command::Copy(&findings.command));
                 let notice = match needs_files(&Subject::of(source)) {
                     true => "Copied. The command's files are in Details, under Metrics > Save results.",
@@ -95,6 +99,12 @@ pub(super) fn update(
             running.send(question);
         }
     }
+    if let Some(Ok((_, row))) = surveys.playing(pair).filter(|_| *seeks_peak)
+        && let Some(waits) = row.workloads.get(pair.workload as usize)
+    {
+        *seeks_peak = false;
+        sent.write_batch(waits.peak.map(|at| IntentMessage(Intent::GoTo { secs: at.as_secs_f64() })));
+    }
     if changed {
         let next = surveys.next_question(pair, source);
         if next.as_ref() != worker.as_ref().map(|(question, _)| question) {
@@ -107,9 +117,9 @@ pub(super) fn update(
         *revision += 1;
         redraw.wake();
     }
-    extras.set("findings", || match surveys.answer(&Surveys::shown(pair, source)) {
-        Some(Ok(done)) if done.is_done => {
-            json!({ "stage": "done", "words": conclusion(done), "command": done.command })
+    extras.set("findings", || match surveys.playing(pair) {
+        Some(Ok((findings, row))) if worker.is_none() => {
+            json!({ "stage": "done", "words": format!("{}.", row.conclusion), "command": findings.command })
         }
         Some(Err(problem)) => json!({ "stage": "stopped", "words": problem }),
         _ => json!({ "stage": "running" }),
@@ -117,6 +127,8 @@ pub(super) fn update(
 }
 
 fn conclusion(findings: &Findings) -> Option<String> {
-    let row = findings.rows.first().filter(|_| findings.is_done)?;
-    Some(if row.group.is_some() { findings.headline.clone() } else { format!("{}.", row.conclusion) })
+    findings.is_done.then(|| match &findings.rows[..] {
+        [row] => format!("{}.", row.conclusion),
+        rows => format!("The list has {} more answers.", rows.len()),
+    })
 }

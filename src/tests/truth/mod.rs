@@ -113,6 +113,9 @@ impl Visit {
             SceneControl::Button(_) | SceneControl::Switch { .. } if scene.name.is_none() => None,
             SceneControl::Button(button) => Some(vec![button.intent]),
             SceneControl::Switch { switch, .. } => Some(vec![switch.intent]),
+            SceneControl::GroupedMenu(menu) => {
+                Some(menu.groups.into_iter().flat_map(|(_, items)| items).map(|(_, intent)| intent).collect())
+            }
             SceneControl::Menu(menu) => Some(menu.items.into_iter().map(|(_, intent)| intent).collect()),
             SceneControl::Slider(choice) | SceneControl::Stepper(choice) | SceneControl::Segments(choice) => {
                 Some((0..choice.options.len()).filter_map(|index| choice.pick(index)).collect())

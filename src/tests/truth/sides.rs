@@ -102,7 +102,7 @@ fn random_sequences_keep_both_sides_together() {
                 2 => Intent::Undo,
                 3 => Intent::RepairAll,
                 4 => Pair::choose_main_side(side),
-                5 => Pair::play_workload(random.random_range(0..=10)),
+                5 => Pair::edit("run", &random.random_range(0..=10).to_string()),
                 6 => Intent::KillLeader,
                 7 | 8 => {
                     options.choose(&mut random).unwrap().intents.first().cloned().unwrap_or(Intent::Pause)

@@ -81,7 +81,8 @@ const PICTURES = {
     await visited.untilNote(/Bottleneck/);
   },
   'compare.webp': async (visited) => {
-    await openLink(visited, 'v=1&scene=compare&t=185min&paused=1');
+    await openLink(visited, 'v=2&scene=compare&changes=backfill-on,more-nodes:4,exact-limits&t=185min&paused=1');
+    await visited.until('all answers', ({ findings }) => findings?.stage === 'done');
     await visited.untilText(/these jobs wait/);
   },
   'forecast.webp': async (visited) => {

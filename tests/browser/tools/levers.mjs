@@ -1,4 +1,4 @@
-// Opens What matters most? in Side by side, and prints how long its chart takes.
+// Tries every setting in Side by side, and prints how long the list takes.
 // cargo xtask dist && node tests/browser/tools/levers.mjs
 
 import { launch } from '../harness/browser.mjs';
@@ -11,18 +11,17 @@ const CHART_TARGET_MS = 3_000;
 const FRAME_TARGET_MS = 50;
 
 /**
- * Runs in the page. It watches for a percentage on the chart's buttons, because the headline holds its question for a few seconds,
- * and publishing the state would slow the frames down.
- * @returns {Promise<number>} the milliseconds until the levers are ranked
+ * Runs in the page. It watches for the announcement to screen readers, because publishing the state would slow the frames down.
+ * @returns {Promise<number>} the milliseconds until the last row has all its workloads
  */
 async function measure() {
   const began = performance.now();
   for (const intent of ['play', { edit_setting: { key: 'strip', value: 'levers' } }]) window.wasmBindings.switchyard_act(JSON.stringify(intent));
   while (performance.now() - began < 120_000) {
     await new Promise(requestAnimationFrame);
-    if (document.querySelector('[aria-label^="Make limits exact: +"]')) return performance.now() - began;
+    if (document.body.textContent.includes('more answers')) return performance.now() - began;
   }
-  throw new Error('the levers were never ranked');
+  throw new Error('the list was never complete');
 }
 
 const [site, browser] = await Promise.all([serveSite(), launch()]);

@@ -2,7 +2,7 @@
 //!
 //! The axis shows ratios, so halving a duration makes as long a bar as doubling it.
 
-use crate::paired_chart::{change_color, outline_selection};
+use crate::change_list::{change_color, outline_selection};
 use crate::{Axis, Canvas, Color, Label, Plot, Point, Rect, point};
 
 const TEXT: f64 = 14.0;
@@ -43,10 +43,6 @@ pub struct LeverChart {
     pub rows: Vec<LeverRow>,
     /// The row that is outlined.
     pub selected: Option<usize>,
-    /// The workload whose dot stands out in that row.
-    pub marked: Option<usize>,
-    /// Whether each row has a play symbol.
-    pub is_playable: bool,
     /// The color of a shorter duration. A figure needs one of [`Color::IN_FIGURES`].
     pub better: Color,
 }
@@ -81,10 +77,9 @@ impl LeverChart {
 
         let mut area = room.inset(8.0, 0.0);
         let group_x = area.take_left(if is_wide { 146.0 } else { 0.0 }).left;
-        let symbol_x = area.take_left(if self.is_playable { 16.0 } else { 0.0 }).left;
         let widest = self.rows.iter().map(|row| canvas.text_width(&row.name, size, true)).fold(0.0, f64::max);
         let name_x = area.take_left(widest + if is_wide { 32.0 } else { 10.0 }).left;
-        let has_notes = self.is_playable || self.rows.iter().any(|row| !row.note.is_empty());
+        let has_notes = self.rows.iter().any(|row| !row.note.is_empty());
         let notes = area.take_right(if has_notes && area.width >= 380.0 { 136.0 } else { 0.0 });
         let effect_x = area.take_right(if is_wide { 84.0 } else { 62.0 }).right();
         let (plot, ends) = self.draw_axis(canvas, area, footer);
@@ -106,16 +101,6 @@ impl LeverChart {
             let y = rect.center().y;
             if is_selected {
                 outline_selection(canvas, rect);
-            }
-            if self.is_playable {
-                let corners = [(0.0, -4.5), (7.5, 0.0), (0.0, 4.5), (0.0, -4.5)];
-                let symbol = canvas
-                    .line(&key("play"), &corners.map(|(right, down)| point(symbol_x + right, y + down)));
-                if is_selected {
-                    symbol.fill(Color::Ink, 1.0);
-                } else {
-                    symbol.stroke(Color::Muted, 1.2, 0.8);
-                }
             }
             let write = if is_selected { Label::bold } else { Label::plain };
             canvas.label(&key("name"), write(Label::start(name_x, y).size(size), &row.name, Color::Ink));
@@ -210,12 +195,11 @@ impl LeverChart {
 
     /// Dots that would overlap move up or down. One beyond an end of the axis becomes a triangle there.
     fn draw_dots(&self, canvas: &mut Canvas, index: usize, rect: Rect, plot: &Plot, [low, high]: [f64; 2]) {
-        let (row, marked) = (&self.rows[index], self.marked.filter(|_| self.selected == Some(index)));
+        let row = &self.rows[index];
         let radius = (rect.height / 7.5).clamp(2.2, if plot.area.width >= 200.0 { 3.5 } else { 2.5 });
         let mut placed: Vec<Point> = Vec::new();
-        // The marked dot is drawn last, so that no other one covers it.
-        for workload in (0..row.workloads.len()).filter(|workload| Some(*workload) != marked).chain(marked) {
-            let Some(&Some(effect)) = row.workloads.get(workload) else { continue };
+        for (workload, effect) in row.workloads.iter().enumerate() {
+            let &Some(effect) = effect else { continue };
             let value = log_ratio(effect);
             let places =
                 [0.0, -2.0, 2.0].map(|offset| point(plot.x(value), rect.center().y + offset * radius));
@@ -234,11 +218,7 @@ impl LeverChart {
             } else {
                 canvas.circle(&key, at, radius)
             };
-            if marked == Some(workload) {
-                shape.fill(Color::Ink, 1.0).stroke(Color::Ink, 1.0, 1.0);
-            } else {
-                shape.fill(self.color(row, effect), if row.is_clear { 1.0 } else { 0.65 });
-            }
+            shape.fill(self.color(row, effect), if row.is_clear { 1.0 } else { 0.65 });
         }
     }
 }
@@ -256,8 +236,6 @@ mod tests {
             notes_title: String::new(),
             rows: rows.into(),
             selected: None,
-            marked: None,
-            is_playable: false,
             better: Color::Good,
         };
         let mut canvas = svg::canvas(600.0, 300.0);
@@ -291,8 +269,6 @@ mod tests {
             notes_title: String::new(),
             rows: rows.map(row).into(),
             selected: Some(0),
-            marked: Some(0),
-            is_playable: true,
             better: Color::Backfilled,
         };
         for (width, height) in [(1_100.0, 140.0), (600.0, 300.0), (290.0, 54.0)] {

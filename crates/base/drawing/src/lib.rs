@@ -19,6 +19,7 @@
 
 mod axis;
 mod canvas;
+mod change_list;
 mod color;
 #[cfg(feature = "emath")]
 mod conversions;
@@ -38,6 +39,7 @@ mod text_box;
 
 pub use axis::{Axis, time_step};
 pub use canvas::{Canvas, Label};
+pub use change_list::{ChangeList, ChangeRow};
 pub use color::Color;
 pub use gantt::{Bar, BarStyle, Gantt, Row};
 pub use geometry::{Point, Rect, point, text_width};

@@ -1,5 +1,6 @@
 //! Two durations for each workload, joined by a line whose color says which one is shorter.
 
+use crate::change_list::change_color;
 use crate::{Axis, Canvas, Color, Label, Plot, Point, Rect, point};
 
 const TEXT: f64 = 14.0;
@@ -13,8 +14,6 @@ pub struct PairedChart {
     pub metric: String,
     /// Each workload's name, and its durations in seconds once they are known.
     pub pairs: Vec<(String, Option<[f64; 2]>)>,
-    /// The column that is outlined.
-    pub selected: Option<usize>,
     /// The color of a pair whose second side is shorter. A figure needs one of [`Color::IN_FIGURES`].
     /// It is `None` if the sides can't be compared, and all pairs are then gray.
     pub better: Option<Color>,
@@ -31,29 +30,9 @@ pub fn side_marker(canvas: &mut Canvas, key: &str, at: Point, radius: f64, side:
     }
 }
 
-/// Outlines the selected row or column of a chart.
-pub(crate) fn outline_selection(canvas: &mut Canvas, rect: Rect) {
-    canvas.rect("selected", rect.inset(0.75, 0.75), 6.0).fill(Color::Baseline, 0.1).stroke(
-        Color::Ink,
-        1.5,
-        1.0,
-    );
-}
-
-/// The color of a change in a duration.
-pub(crate) fn change_color(change: f64, better: Color) -> Color {
-    if change < 0.0 {
-        better
-    } else if change > 0.0 {
-        Color::Failed
-    } else {
-        Color::Muted
-    }
-}
-
 impl PairedChart {
-    /// Fills `room`, and returns each workload's column.
-    pub fn draw(&self, canvas: &mut Canvas, mut room: Rect) -> Vec<Rect> {
+    /// Fills `room`.
+    pub fn draw(&self, canvas: &mut Canvas, mut room: Rect) {
         let longest = self.pairs.iter().filter_map(|(_, secs)| *secs).flatten().fold(0.0, f64::max);
         let (unit, symbol) = match longest {
             180_000.0.. => (3_600.0, "h"),
@@ -83,19 +62,11 @@ impl PairedChart {
             }
         }
 
-        // The outline of a column is wider than the column if its name needs that.
         let mut rest = room.inset(if has_names { 10.0 } else { 0.0 }, 0.0);
         let pitch = rest.width / self.pairs.len().max(1) as f64;
         let columns: Vec<Rect> = self.pairs.iter().map(|_| rest.take_left(pitch)).collect();
         let name_at =
             |column: &Rect| Label::middle(column.center().x, room.bottom() - 12.0).size(TEXT).nudged();
-        if let Some(((name, _), column)) =
-            self.selected.and_then(|index| self.pairs.get(index).zip(columns.get(index)))
-        {
-            let name = name_at(column).bold(if has_names { name } else { "" }, Color::Ink);
-            let width = canvas.label("selected", name).map_or(0.0, |bounds| bounds.width + 12.0);
-            outline_selection(canvas, column.inset((pitch - width).min(0.0) / 2.0, 0.0));
-        }
         for (index, ((name, secs), column)) in self.pairs.iter().zip(&columns).enumerate() {
             let key = format!("pair{index}");
             if has_names {
@@ -109,7 +80,6 @@ impl PairedChart {
                 side_marker(canvas, &key, at, if is_roomy && pitch >= 32.0 { 4.5 } else { 3.5 }, side);
             }
         }
-        columns
     }
 
     fn draw_title(&self, canvas: &mut Canvas, row: Rect, unit: &str) {
@@ -144,12 +114,11 @@ mod tests {
             title: String::new(),
             metric: "Mean wait".to_owned(),
             pairs: pairs.into(),
-            selected: None,
             better: Some(Color::Good),
         };
         let mut canvas = svg::canvas(500.0, 150.0);
         let room = canvas.bounds;
-        assert_eq!(chart.draw(&mut canvas, room).len(), 3);
+        chart.draw(&mut canvas, room);
         let shapes = canvas.finish();
         let color = |key| Some(shapes.iter().find(|shape| shape.key == key)?.stroke?.0);
         assert_eq!(["pair0", "pair1", "pair2"].map(color), [Some(Color::Good), Some(Color::Failed), None]);

@@ -31,7 +31,6 @@ pub(crate) enum Icon {
     Check,
     Plus,
     Minus,
-    Ranking,
     /// The left side of a comparison.
     Ring,
     /// The right side.
@@ -172,11 +171,6 @@ const fn icon_parts(icon: Icon) -> &'static [Part] {
         Icon::Ring => &[Ring(0.5, 0.35)],
         Icon::Info => &[Ring(0.5, 0.5), Dot(0.28, 0.07), Line(&[(0.5, 0.48), (0.5, 0.74)])],
         Icon::Dot => &[Dot(0.5, 0.39)],
-        Icon::Ranking => &[
-            Line(&[(0.05, 0.18), (0.95, 0.18)]),
-            Line(&[(0.05, 0.5), (0.65, 0.5)]),
-            Line(&[(0.05, 0.82), (0.35, 0.82)]),
-        ],
         Icon::Lock => &[
             Closed(&[(0.14, 0.44), (0.86, 0.44), (0.86, 0.94), (0.14, 0.94)]),
             Line(&[(0.29, 0.44), (0.29, 0.2), (0.4, 0.07), (0.6, 0.07), (0.71, 0.2), (0.71, 0.44)]),

@@ -106,7 +106,7 @@ metrics! {
         "Jobs that are waiting to start. This includes those that the control plane hasn't accepted yet.",
         only_live;
     Working: "working_share", "live utilization", Share, Higher, [],
-        "The share of all GPUs that are doing useful work, or of CPUs on a cluster without GPUs. Those that stuck or restarting jobs hold don't count.",
+        "The share of all GPUs that are doing useful work, or of CPUs on a cluster without GPUs. Any that are held by stuck or restarting jobs don't count.",
         only_live;
     MeanCompletion: "mean_completion_s", "mean completion time", Seconds, Lower, [Export 16, ReplayTable 4, Comparison 8, Sweep 1, MuchWorse 1],
         "The mean time from a job's submission to the end of its last attempt (JCT), for the jobs that finished.",

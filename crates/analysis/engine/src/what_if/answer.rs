@@ -133,6 +133,12 @@ impl Answer {
         self.labels.each_ref().map(|label| label.trim_start_matches("param=").to_owned())
     }
 
+    /// A sentence about the first metric that gets much worse, if any does.
+    pub fn worst_cost(&self) -> Option<String> {
+        let bar = self.worse.iter().find(|bar| bar.is_much_worse())?;
+        Some(format!("The cost: {}.", bar.movement()))
+    }
+
     /// Whether the change is one of the queues, so that the table of teams matters more than the bars.
     pub fn is_about_teams(&self) -> bool {
         let change = self.change.as_deref().unwrap_or_default();

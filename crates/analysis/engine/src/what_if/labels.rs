@@ -1,7 +1,7 @@
 //! What an answer calls the change and its two sides.
 
 use switchyard_format::{count, counted, unit, units_of};
-use switchyard_workload::LoadScale;
+use switchyard_workload::{LimitModel, LoadScale};
 
 use super::Study;
 use super::question::Change;
@@ -109,6 +109,7 @@ pub(super) fn opening(study: &Study, change: &Change, changed: &Cluster) -> Stri
                 let way = if factor < 1.0 { "less" } else { "more" };
                 format!("With {}% {way} demand", amount((factor - 1.0).abs() * 100.0))
             }
+            _ if spec.limits == Some(LimitModel::Exact) => "With exact time limits".to_owned(),
             _ => format!("With {name}"),
         },
         Change::Backfill(on) => if *on { "With backfill" } else { "Without backfill" }.to_owned(),

@@ -27,7 +27,6 @@ pub(super) fn section(comparison: &Comparison<'_>) -> String {
             title,
             metric: wait.metric.title(),
             pairs: (0..count.min(MOST_PAIRS)).map(pair).collect(),
-            selected: None,
             better: wait.verdict.is_comparable().then_some(Color::Good),
         };
         let mut canvas = svg::canvas(super::WIDTH.into(), 220.0);

@@ -18,7 +18,7 @@ use super::shell;
 use super::sites::picked;
 
 fn pair(sides: [&str; 2]) -> Question {
-    Question::Pair(sides.map(str::to_owned))
+    Question::Changes(sides.map(str::to_owned).into())
 }
 
 /// The findings, and what their command prints as JSON.

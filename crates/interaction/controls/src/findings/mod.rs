@@ -12,7 +12,6 @@ mod tests;
 mod waits;
 
 use serde::{Deserialize, Serialize};
-use switchyard_engine::run_source::RunSource;
 pub use switchyard_engine::verdict::Verdict;
 
 pub use self::command::plan;
@@ -24,23 +23,15 @@ use crate::scenes::side_by_side::Side;
 /// What to find out. Each string is a [`Side`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Question {
-    Pair([String; 2]),
-    /// The effect of each setting of this policy.
+    /// The first side is the baseline, and each of the others is compared with it.
+    Changes(Vec<String>),
+    /// The effect of each setting of this policy, for the figure that ranks them.
     Levers(String),
 }
 
 impl Question {
-    pub fn pair(sides: &[Side; 2]) -> Question {
-        Question::Pair(sides.each_ref().map(Side::to_string))
-    }
-
-    /// Asks about the scheduler on the right, or on the left if both are for Kubernetes. Playing one of the resulting rows
-    /// then leads to the same question.
-    pub fn levers(sides: &[Side; 2], source: &RunSource) -> Question {
-        let binds_pods = |side: &Side| {
-            source.policy(&side.policy_in(source).base).is_ok_and(|policy| policy.discipline.binds_pods())
-        };
-        Question::Levers(sides[usize::from(!sides.iter().all(binds_pods))].policy.base.clone())
+    pub fn changes<'a>(baseline: &'a Side, others: impl IntoIterator<Item = &'a Side>) -> Question {
+        Question::Changes([baseline].into_iter().chain(others).map(Side::to_string).collect())
     }
 }
 
@@ -70,7 +61,7 @@ pub struct Row {
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Findings {
-    /// One row for a pair. Levers are ranked once they are done.
+    /// One row for each change. Levers are ranked once they are done.
     pub rows: Vec<Row>,
     /// The number of workloads, including the run's own.
     pub workloads: usize,
@@ -79,8 +70,6 @@ pub struct Findings {
     pub is_done: bool,
     /// Which lever had the largest effect, as a sentence.
     pub headline: String,
-    /// What the levers have in common, such as backfill.
-    pub assumptions: String,
     /// How well the replay fits the trace's recorded waits, if it has any.
     pub fit: String,
     /// The reasons to doubt the results, one on each line.
@@ -94,12 +83,6 @@ impl Findings {
     pub fn sample(&self) -> String {
         let count = self.workloads - usize::from(self.is_sliced);
         switchyard_actions::words::counted(count as u64, if self.is_sliced { "slice" } else { "workload" })
-    }
-
-    /// The index of the row that compares these sides.
-    pub fn row_of(&self, sides: &[Side; 2]) -> Option<usize> {
-        let sides = sides.each_ref().map(Side::to_string);
-        self.rows.iter().position(|row| row.sides == sides)
     }
 }
 

@@ -168,7 +168,6 @@ impl Survey {
             let total = self.findings.is_done.then(|| summary(sides, self.size_rule, all)).transpose()?;
             let row = &mut self.findings.rows[row];
             row.workloads.push(waits);
-            row.conclusion = format!("Does it hold? Replaying {sample}…");
             if let Some((total, wait)) = total {
                 row.total = Some(total);
                 conclude(row, &wait, &sample);
@@ -208,16 +207,16 @@ fn empty_findings(subject: &Subject, question: &Question) -> Result<(Findings, V
     let parse = |text: &String| text.parse::<Side>().map_err(Error::Usage);
     let (mut findings, mut pairs) = (Findings::default(), Vec::new());
     match question {
-        Question::Pair(sides) => {
-            findings.rows.push(Row { sides: sides.clone(), ..Row::default() });
-            pairs.push([parse(&sides[0])?, parse(&sides[1])?]);
+        Question::Changes(sides) => {
+            for side in sides.iter().skip(1) {
+                findings.rows.push(Row { sides: [sides[0].clone(), side.clone()], ..Row::default() });
+                pairs.push([parse(&sides[0])?, parse(side)?]);
+            }
         }
         Question::Levers(base) => {
             let base = parse(base)?;
             let policy = subject.policy(&base.policy_in(subject.source()).to_string())?;
-            let (levers, assumptions) = levers::of(subject, &base, &policy);
-            assumptions.clone_into(&mut findings.assumptions);
-            for (group, name, pair) in levers {
+            for (group, name, pair) in levers::of(&base, &policy) {
                 let sides = pair.each_ref().map(Side::to_string);
                 findings.rows.push(Row {
                     sides,

@@ -1,6 +1,7 @@
 //! The findings on the examples, whose numbers were published or measured with the command.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_engine::run_source::RunSource;
 use switchyard_engine::verdict::Mismatch;
 
 use super::*;
@@ -11,7 +12,7 @@ fn example(name: &str) -> RunSource {
 }
 
 fn survey(source: &RunSource, sides: [&str; 2]) -> Survey {
-    Survey::new(source, &Question::Pair(sides.map(str::to_owned))).unwrap()
+    Survey::new(source, &Question::Changes(sides.map(str::to_owned).into())).unwrap()
 }
 
 fn minutes(waits: &Waits) -> [String; 2] {
@@ -61,21 +62,6 @@ fn levers_are_ranked_by_their_effect() {
 }
 
 #[test]
-fn playing_a_lever_keeps_the_list_of_levers() {
-    let source = example("backfill");
-    let subject = switchyard_engine::compare::Subject::of(&source);
-    for (name, count) in
-        [("fcfs", 6), ("multifactor-slurm", 6), ("kubernetes", 5), ("volcano", 4), ("kai", 3), ("rr", 1)]
-    {
-        let (levers, _) = levers::of(&subject, &Side::named(name), &subject.policy(name).unwrap());
-        assert_eq!(levers.len(), count, "{name}");
-        for (.., sides) in levers {
-            assert_eq!(Question::levers(&sides, &source), Question::Levers(name.to_owned()));
-        }
-    }
-}
-
-#[test]
 fn two_spellings_of_one_policy_tie() {
     let findings = survey(&example("backfill"), ["easy", "easy+backfill=on"]).finish().unwrap();
     assert_eq!((findings.rows[0].verdict, findings.rows[0].effect()), (Some(Verdict::Identical), Some(0.0)));
@@ -99,16 +85,43 @@ fn a_policy_with_a_lighter_load_does_not_win() {
 }
 
 #[test]
-fn the_title_names_the_jobs_that_pay() {
-    let title = |small: (f64, u64), large: (f64, u64)| {
-        waits::who_pays(&[("Small jobs", small), ("Large jobs", large)].map(|(name, (secs, longer))| {
-            SizeWaits { name: name.to_owned(), longer, secs: [600.0, secs], ..SizeWaits::default() }
-        }))
+fn the_fact_names_the_jobs_that_gain_and_pay() {
+    let fact = |small: (f64, u64, u64), large| {
+        let size = |(name, (secs, moved, longer)): (&str, _)| SizeWaits {
+            name: name.to_owned(),
+            jobs: 20,
+            moved,
+            longer,
+            secs: [600.0, secs],
+        };
+        waits::who_pays(&[("Small jobs", small), ("Large jobs", large)].map(size))
     };
-    assert_eq!(title((60.0, 1), (500.0, 5)), "Small jobs gain most, and some large jobs pay");
-    assert_eq!(title((900.0, 9), (500.0, 0)), "Large jobs gain, and small jobs pay");
-    assert_eq!(title((700.0, 9), (900.0, 9)), "Neither size gains, and large jobs pay most");
-    assert_eq!(title((60.0, 0), (600.0, 0)), "No job waits over a minute longer");
+    assert_eq!(fact((60.0, 9, 1), (500.0, 9, 5)), "Small jobs gain most. 5 of 20 large jobs wait longer.");
+    assert_eq!(fact((700.0, 9, 9), (900.0, 9, 3)), "9 of 20 small jobs wait longer.");
+    assert_eq!(fact((900.0, 9, 4), (500.0, 9, 8)), "4 of 20 small jobs wait longer.");
+    assert_eq!(fact((600.0, 0, 0), (60.0, 9, 0)), "Large jobs gain most. No job waits over a minute longer.");
+    assert_eq!(fact((600.0, 0, 0), (600.0, 0, 0)), "No job starts at a different time.");
+}
+
+#[test]
+fn changes_share_their_baseline_and_know_when_the_queues_differ_most() {
+    let sides = [
+        "current+backfill=off",
+        "current",
+        "current+backfill=off with nodes=+4",
+        "current+backfill=off+limits=exact",
+    ];
+    let mut survey =
+        Survey::new(&example("backfill"), &Question::Changes(sides.map(str::to_owned).into())).unwrap();
+    let [backfill, nodes, limits] = [0, 1, 2];
+    let rows = &survey.step().unwrap().rows;
+    assert!(rows.iter().all(|row| minutes(&row.workloads[0])[0] == "100.2"));
+    assert_eq!(rows[backfill].workloads[0].fact, "Small jobs gain most. 19 of 64 large jobs wait longer.");
+    assert!(rows[nodes].workloads[0].peak.is_some());
+    assert_eq!(
+        (&*rows[limits].workloads[0].fact, rows[limits].workloads[0].peak),
+        ("No job starts at a different time.", None)
+    );
 }
 
 #[test]

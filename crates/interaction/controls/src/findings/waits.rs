@@ -6,15 +6,17 @@ use serde::{Deserialize, Serialize};
 use switchyard_engine::recorded;
 use switchyard_engine::replay::Replayed;
 use switchyard_engine::trial::Trial;
-use switchyard_engine::verdict::Pair;
-use switchyard_model::{CollectTree, Job, JobId, SharedSort};
+use switchyard_engine::verdict::{Pair, Verdict};
+use switchyard_model::{CollectTree, Job, JobId, SharedSort, SimDuration, SimTime};
 
-use switchyard_actions::words::counted;
+use switchyard_actions::words::grouped;
 
 /// A job only counts as waiting longer if the difference is more than this.
 const NOTICEABLE_SECS: f64 = 60.0;
 /// The most GPUs or CPUs that a small job has, unless that would put all jobs in one class.
 const SMALL: u32 = 8;
+/// Both sides have to simulate their whole past, so the search for the peak stops this long after the first submission.
+const LATEST_PEAK: SimDuration = SimDuration::from_secs(6 * 3_600);
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Waits {
@@ -24,8 +26,10 @@ pub struct Waits {
     pub is_comparable: bool,
     /// The small jobs and the large ones, if there are any.
     pub sizes: Vec<SizeWaits>,
-    /// Which of those gain and which pay, as a title.
-    pub who_pays: String,
+    /// Which of those gain and which pay.
+    pub fact: String,
+    /// When the two queues differ most in the first hours of the first workload, unless they never differ.
+    pub peak: Option<SimTime>,
     /// Each side's utilization in percent.
     pub utilization: [f64; 2],
     /// What the utilization counts: "GPU" or "CPU".
@@ -36,19 +40,11 @@ pub struct Waits {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct SizeWaits {
     pub name: String,
-    /// Such as "Over 8 GPUs".
-    pub range: String,
     pub jobs: u64,
-    /// How many of them wait over a minute longer on the right.
+    /// How many of them start at another time on the right, and how many wait over a minute longer there.
+    pub moved: u64,
     pub longer: u64,
     pub secs: [f64; 2],
-}
-
-impl SizeWaits {
-    /// Whether enough of these jobs wait longer to point that out.
-    pub const fn pays(&self) -> bool {
-        10 * self.longer >= self.jobs
-    }
 }
 
 /// What makes a job large.
@@ -58,8 +54,15 @@ pub(super) struct SizeRule {
     most_small: u32,
 }
 
-/// Each job that started, with whether it is large and its wait in seconds.
-pub(super) type JobWaits = BTreeMap<JobId, (bool, f64)>;
+/// A job that started.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct JobWait {
+    is_large: bool,
+    submit: SimTime,
+    wait: SimDuration,
+}
+
+pub(super) type JobWaits = BTreeMap<JobId, JobWait>;
 
 /// Where to divide jobs of these sizes, so that neither class is empty unless all sizes are equal.
 pub(super) fn largest_small_size(mut sizes: Vec<u32>) -> u32 {
@@ -92,24 +95,23 @@ impl SizeRule {
     pub(super) fn waits(self, jobs: &[Job], replayed: &Replayed) -> JobWaits {
         let waits: BTreeMap<_, _> = recorded::Waits::of(replayed).jobs.into_iter().collect_tree();
         let entry = |job: &Job| {
-            Some((job.spec.id, (self.size(job) > self.most_small, waits.get(&job.spec.id)?.as_secs_f64())))
+            let (is_large, wait) = (self.size(job) > self.most_small, *waits.get(&job.spec.id)?);
+            Some((job.spec.id, JobWait { is_large, submit: job.spec.submit, wait }))
         };
         jobs.iter().filter_map(entry).collect_tree()
     }
 
     /// The small and the large jobs in these replays of the left and the right side.
     fn sizes(self, [left, right]: [&[JobWaits]; 2]) -> Vec<SizeWaits> {
-        let limit = counted(self.most_small.into(), self.unit());
-        let mut sizes = [("Small jobs", "Up to"), ("Large jobs", "Over")].map(|(name, bound)| SizeWaits {
-            name: name.to_owned(),
-            range: format!("{bound} {limit}"),
-            ..SizeWaits::default()
-        });
+        let mut sizes = ["Small jobs", "Large jobs"]
+            .map(|name| SizeWaits { name: name.to_owned(), ..SizeWaits::default() });
         for (left, right) in left.iter().zip(right) {
-            for (job, &(is_large, before)) in left {
-                let Some(&(_, after)) = right.get(job) else { continue };
-                let size = &mut sizes[usize::from(is_large)];
+            for (job, own) in left {
+                let Some(other) = right.get(job) else { continue };
+                let [before, after] = [own, other].map(|job| job.wait.as_secs_f64());
+                let size = &mut sizes[usize::from(own.is_large)];
                 size.jobs += 1;
+                size.moved += u64::from(own.wait != other.wait);
                 size.longer += u64::from(after > before + NOTICEABLE_SECS);
                 size.secs = [size.secs[0] + before, size.secs[1] + after];
             }
@@ -137,11 +139,11 @@ impl Waits {
         Waits {
             secs: wait.means,
             is_comparable,
-            who_pays: if is_comparable {
-                who_pays(&sizes)
-            } else {
-                "These results can't be compared".to_owned()
+            fact: match wait.verdict {
+                Verdict::NotComparable(mismatch) => format!("No verdict, because {}.", mismatch.reason()),
+                _ => who_pays(&sizes),
             },
+            peak: jobs[0].first().zip(jobs[1].first()).and_then(|(left, right)| peak(left, right)),
             sizes,
             utilization,
             unit: rule.unit().to_owned(),
@@ -165,23 +167,50 @@ impl Waits {
     }
 }
 
+/// Which size of job gains most, and how many jobs pay for that.
 pub(super) fn who_pays(sizes: &[SizeWaits]) -> String {
-    let gain = |size: &SizeWaits| size.secs[0] - size.secs[1];
-    let [best, worst] = match sizes {
-        [] => return "No job started on both sides".to_owned(),
-        _ if sizes.iter().all(|size| size.longer == 0) => {
-            return "No job waits over a minute longer".to_owned();
-        }
-        [small, large] if gain(small) >= gain(large) => [small, large],
-        [small, large] => [large, small],
-        _ => return "Some jobs wait longer".to_owned(),
-    };
-    let (winners, losers) = (&best.name, worst.name.to_lowercase());
-    match [best, worst].map(gain) {
-        [most, least] if most > 0.0 && least < 0.0 => format!("{winners} gain, and {losers} pay"),
-        [_, least] if least < 0.0 => format!("Neither size gains, and {losers} pay most"),
-        [most, _] if most <= 0.0 => "Some jobs wait longer".to_owned(),
-        _ if worst.longer > 0 => format!("{winners} gain most, and some {losers} pay"),
-        _ => format!("{winners} gain most, but some of them pay"),
+    if sizes.iter().all(|size| size.moved == 0) {
+        return "No job starts at a different time.".to_owned();
     }
+    let gain = |size: &SizeWaits| size.secs[0] - size.secs[1];
+    // If the mean wait gets longer, a gain would be the wrong thing to lead with.
+    let is_gain = sizes.iter().map(|size| size.jobs as f64 * gain(size)).sum::<f64>() > 0.0;
+    let winners = sizes.iter().max_by(|one, other| gain(one).total_cmp(&gain(other)));
+    let winners =
+        winners.filter(|_| sizes.len() > 1 && is_gain).map(|size| format!("{} gain most. ", size.name));
+    let share = |size: &SizeWaits| size.longer as f64 / size.jobs as f64;
+    let losers = sizes.iter().filter(|size| size.longer > 0 && (is_gain || gain(size) <= 0.0));
+    let losers = losers.max_by(|one, other| share(one).total_cmp(&share(other)));
+    let losers = losers.or_else(|| sizes.iter().find(|size| size.longer > 0));
+    let losers = losers.map_or("No job waits over a minute longer.".to_owned(), |size| {
+        let name = if sizes.len() > 1 { size.name.to_lowercase() } else { "jobs".to_owned() };
+        format!(
+            "{} of {} {name} {} longer.",
+            grouped(size.longer),
+            grouped(size.jobs),
+            if size.longer == 1 { "waits" } else { "wait" }
+        )
+    });
+    winners.unwrap_or_default() + &losers
+}
+
+/// The middle of the first period in which the two queues differ by the most jobs.
+fn peak(left: &JobWaits, right: &JobWaits) -> Option<SimTime> {
+    let until = left.values().map(|job| job.submit).min()? + LATEST_PEAK;
+    let mut steps = Vec::new();
+    for (jobs, sign) in [(left, 1), (right, -1)] {
+        for job in jobs.values().filter(|job| job.submit < until) {
+            steps.extend([(job.submit, sign), ((job.submit + job.wait).min(until), -sign)]);
+        }
+    }
+    steps.shared_sort();
+    let (mut difference, mut best) = (0_i64, (0, None));
+    for [(from, step), (to, _)] in steps.array_windows() {
+        difference += step;
+        if from < to && difference.abs() > best.0 {
+            best =
+                (difference.abs(), Some(*from + SimDuration::from_micros(to.since(*from).as_micros() / 2)));
+        }
+    }
+    best.1
 }

@@ -99,7 +99,9 @@ impl Levers {
         }
         canvas.label(
             "assumptions",
-            Label::end(row.right(), y).size(TEXT).plain(&findings.assumptions, Color::Muted),
+            Label::end(row.right(), y)
+                .size(TEXT)
+                .plain("Weights and limits are tested with backfill on.", Color::Muted),
         );
     }
 }
@@ -137,7 +139,7 @@ fn sentence(row: &Row) -> Sentence {
 impl Interactive for Levers {
     fn frame(&mut self, _: SimTime, size: Size) -> Frame {
         let (findings, mut canvas) = (self.shown(), size.canvas());
-        let mut chart = findings.lever_chart(Some(self.selected), None, Color::Good);
+        let mut chart = findings.lever_chart(Some(self.selected), Color::Good);
         "Mean wait".clone_into(&mut chart.title);
         for (drawn, row) in chart.rows.iter_mut().zip(&findings.rows) {
             // One workload has no interval, so its colors only show the direction.
@@ -180,7 +182,7 @@ impl Interactive for Levers {
     fn link(&mut self, _: SimTime) -> Option<String> {
         let [left, right] = self.shown().rows.swap_remove(self.selected).sides;
         let mut pair = Pair::on_open_run([left.parse().ok()?, right.parse().ok()?]);
-        (pair.example, pair.shows_levers) = (Some(self.run), true);
+        (pair.example, pair.lists_all) = (Some(self.run), true);
         let keys = Vec::from_iter(pair.keys().iter().map(|(key, value)| format!("{key}={value}")));
         // The queues need a few hours to build up.
         Some(format!("v=2&scene=compare&{}&t=185min&speed=300", keys.join("&")))

@@ -59,7 +59,7 @@ fn more_workloads_change_what_the_published_run_suggests() {
     let scene = link.origin.scene.unwrap().open().unwrap();
     let pair: &Pair = scene.session_as().unwrap();
     assert_eq!(pair.sides[1].to_string(), "current+weight-size=100000");
-    assert_eq!((pair.example.unwrap().example.name, pair.shows_levers), ("slurm-lab", true));
+    assert_eq!((pair.example.unwrap().example.name, pair.lists_all), ("slurm-lab", true));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use egui::Context;
 use switchyard_controls::intent::{ClusterBuilderIntent, Intent};
-use switchyard_view::cluster_builder::{ClusterBuilderView, QuestionsView, Stage};
+use switchyard_view::cluster_builder::{ClusterBuilderView, QuestionsView, Stage, TriedView};
 
 use super::answer::answer;
 use super::button;
@@ -13,6 +13,7 @@ use crate::outbox::Outbox;
 
 pub(super) fn what_if(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox) -> Vec<Element> {
     let mut parts = vec![questions(ctx, &view.questions, out)];
+    parts.extend(view.tried.as_ref().map(|tried| list(ctx, tried)));
     match &view.stage {
         // The warning and Cancel stay above the answer, so that they are in view however long it is.
         Stage::Working(share) => {
@@ -36,25 +37,43 @@ pub(super) fn what_if(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox
     parts
 }
 
+/// The answers so far. Each row leads back to its whole answer.
+fn list(ctx: &Context, TriedView { list, questions }: &TriedView) -> Element {
+    let width = html::room(ctx, "changes").map_or(0.0, |room| room.width());
+    let chart = html::chart(ctx, "changes", &|mut canvas| {
+        let bounds = canvas.bounds;
+        let rows = list.draw(&mut canvas, bounds).into_iter().zip(&list.rows).enumerate().skip(1);
+        let buttons = rows.zip(questions).map(|((index, (rect, row)), question)| {
+            let button = text("button.chart-button.hotspot", "").placed(rect).sends(&ask(question));
+            button
+                .set("aria-label", row.sentence())
+                .set("title", row.sentence())
+                .set("aria-pressed", list.selected == Some(index))
+        });
+        let buttons: Vec<Element> = buttons.collect();
+        [html::svg(ctx, canvas)].into_iter().chain(buttons).collect()
+    });
+    chart.length("--list-height", list.height(width.into(), 26.0) as f32)
+}
+
 fn ask(question: &str) -> Intent {
     Intent::ClusterBuilder(ClusterBuilderIntent::Ask(question.to_owned()))
 }
 
 fn questions(ctx: &Context, view: &QuestionsView, out: &mut Outbox) -> Element {
-    let QuestionsView { current, usual, others, argument, is_argument_long } = view;
+    let QuestionsView { current, usual, groups, argument, is_argument_long } = view;
     let mut parts = vec![text("h3", "What if")];
     parts.extend(usual.iter().map(|choice| {
         let chip = text("button", &choice.title).set("title", &choice.note);
         chip.set("aria-pressed", choice.value == *current).sends(&ask(&choice.value))
     }));
-    let other = match others.iter().find(|choice| choice.value == *current) {
-        Some(choice) => text("button", &choice.title)
-            .set("aria-label", format!("Other question: {}", choice.title))
-            .set("aria-current", true),
-        None => text("button", "Other").set("aria-label", "Other question"),
-    };
-    parts.push(html::dropdown(ctx, MenuId::Question, "Other questions", other, || {
-        options(others, current, &ask)
+    parts.push(html::dropdown(ctx, MenuId::Question, "Add a change", text("button", "Add a change"), || {
+        groups
+            .iter()
+            .flat_map(|(title, choices)| {
+                [text("h2", *title)].into_iter().chain(options(choices, current, &ask))
+            })
+            .collect()
     }));
     if let Some((label, (key, value))) = argument.zip(current.split_once('=')) {
         let id = ControlId::QuestionArgument;

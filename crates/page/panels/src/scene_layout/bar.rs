@@ -82,14 +82,25 @@ pub(crate) fn controls(ctx: &Context, scene: &SceneView, place: ActionsPlace, ou
         }
         SceneControl::Segments(choice) => segments(choice),
         SceneControl::Menu(menu) => menu_button(ctx, MenuId::SceneControl(index), menu, Look::Raised),
+        SceneControl::GroupedMenu(menu) => grouped_menu(ctx, MenuId::SceneControl(index), menu),
     }));
     let second_row = has_two_rows.then(|| {
         elements.split_off(match scene.controls.first() {
-            Some(SceneControl::Button(_)) | None => elements.len().div_ceil(2),
+            Some(SceneControl::Button(_) | SceneControl::GroupedMenu(_)) | None => elements.len().div_ceil(2),
             Some(_) => elements.len().min(1),
         })
     });
     group("div.actions", [elements].into_iter().chain(second_row).map(|row| group("div.action-row", row)))
+}
+
+fn grouped_menu(ctx: &Context, id: MenuId<'_>, view: &scenes::GroupedMenu) -> Element {
+    let look = if view.is_main { Look::Gold } else { Look::Raised };
+    let button = Control::new(view.label, look).icon(Some(Icon::Plus)).html().set("title", view.about);
+    let groups = view.groups.iter().flat_map(|(title, items)| {
+        let heading = if title.is_empty() { text("hr", "") } else { text("h2", *title) };
+        [heading].into_iter().chain(items.iter().map(|(label, intent)| menu_item(label, intent)))
+    });
+    Menu::new(id, view.label).opened_by(ctx, button, || groups.collect())
 }
 
 const fn full_button(button: &Button, look: Look) -> Control<'static> {
@@ -98,9 +109,6 @@ const fn full_button(button: &Button, look: Look) -> Control<'static> {
         ButtonIcon::Cross => Icon::Close,
         ButtonIcon::Crown => Icon::Crown,
         ButtonIcon::Partition => Icon::Partition,
-        ButtonIcon::Ranking { is_open } => {
-            return Control::new(button.name, look).icon(Some(Icon::Ranking)).selected(is_open);
-        }
         ButtonIcon::Plus => Icon::Plus,
         ButtonIcon::Next => Icon::Step,
         ButtonIcon::Failure { is_active: true, .. } => Icon::Again,

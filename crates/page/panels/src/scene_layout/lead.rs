@@ -1,6 +1,6 @@
 //! A scene's leading number and its prediction, in the column beside the scene or in the strip.
 
-use egui::{Color32, Sense, Ui, Vec2, vec2};
+use egui::{Color32, Sense, Ui};
 use switchyard_drawing::{Canvas, Swatch};
 use switchyard_view::legend::LegendView;
 use switchyard_view::metrics::{Metric, Sparkline};
@@ -34,10 +34,7 @@ pub(crate) fn lead_column(ui: &Ui, view: &PageView, lead: &Lead, is_large: bool)
     let lab = is_large.then(|| lab_link(lead.lab));
     if let Some(pair) = &lead.pair {
         parts.extend(pair_parts(ui, lead, pair));
-        parts.extend(is_large.then(|| match &pair.sample {
-            Some(sample) => sample_key(colors, sample),
-            None => scene_key(colors, &view.legend, false),
-        }));
+        parts.extend(is_large.then(|| scene_key(colors, &view.legend, false)));
         parts.extend(lab);
     } else {
         match &view.scene.table {
@@ -161,19 +158,4 @@ fn scene_key(colors: &UiColors, legend: &LegendView, has_your_job: bool) -> Elem
         ],
     )
     .set("data-key", "key")
-}
-
-/// Explains the chart of several workloads.
-fn sample_key(colors: &UiColors, sample: &str) -> Element {
-    let rows = [
-        (format!("Mean of {sample}"), vec2(18.0, 12.0), colors.faint.gamma_multiply(0.5)),
-        ("One of them".to_owned(), Vec2::splat(7.0), colors.faint),
-        ("The one that is playing".to_owned(), Vec2::splat(8.0), colors.text),
-    ];
-    let rows = rows.map(|(name, size, color)| {
-        let dot =
-            swatch(color, Color32::TRANSPARENT).length("--dot-width", size.x).length("--dot-height", size.y);
-        group("p", [dot, text("span", name)])
-    });
-    group("div.color-key.dots", rows).set("data-key", "key")
 }

@@ -1,5 +1,6 @@
 //! The Build a cluster form: what has been entered, what is impossible about it, and the what-if question that is being answered.
 
+mod adopt;
 mod other;
 
 #[cfg(test)]
@@ -13,6 +14,7 @@ mod services;
 mod teams;
 #[cfg(test)]
 mod tests;
+mod tried;
 mod view;
 
 use std::collections::BTreeMap;
@@ -31,12 +33,12 @@ pub use switchyard_engine::what_if::{Answer, Bar, Curve, Question, TeamChange};
 use switchyard_engine::what_if::{Change, Cluster};
 use switchyard_fabric::Hardware;
 use switchyard_model::Price;
-use switchyard_scheduler::Policy;
 use switchyard_settings::cluster_plan::{ClusterPlan, FIRST_SEED, MOST_NODES};
 use switchyard_settings::mix::{Mix, MixKind};
 use switchyard_settings::{Defaults, FrontEnd, JobOrigin, PolicySpec, Setting, table};
-use switchyard_workload::LoadScale;
 pub use teams::TeamTable;
+use tried::Tried;
+pub use tried::TriedView;
 pub use view::{Choice, ClusterBuilderView, Input, QuestionsView, Row, Stage};
 
 /// The key of the control that chooses between the visitor's cluster files and a generated cluster.
@@ -65,6 +67,7 @@ pub struct ClusterBuilder {
     /// The what-if question, as it was entered.
     question: String,
     stage: Stage,
+    tried: Tried,
     /// The latest preliminary answer, while the final one is being computed.
     preliminary: Option<Box<Preliminary>>,
     /// Counts the changes that call for a new answer.
@@ -96,6 +99,7 @@ impl ClusterBuilder {
             around_service: None,
             question: FIRST_QUESTION.to_owned(),
             stage: Stage::Working(0.0),
+            tried: Tried::default(),
             preliminary: None,
             revision: 0,
         };
@@ -107,7 +111,8 @@ impl ClusterBuilder {
     }
 
     /// The form for a visitor who opens it to describe a new cluster. The built-in clusters are overloaded or paced so that their
-    /// scene has a queue, which would distort every answer, so they get the command's load and seed. A cluster that someone planned keeps its jobs.
+    /// scene has a queue, which would distort every answer, so they get the command's load and seed.
+    /// A cluster that someone planned keeps its jobs.
     pub fn for_new_cluster(source: &RunSource, nodes: u32, import: &Import) -> ClusterBuilder {
         let mut builder = ClusterBuilder::new(source, nodes, import);
         let is_built_in = source.plan().is_none_or(|planned| {
@@ -184,8 +189,15 @@ impl ClusterBuilder {
         }
     }
 
+    /// The cluster has changed, so no answer holds anymore.
     fn restart(&mut self) {
-        self.stage = Stage::Working(0.0);
+        self.tried = Tried::default();
+        self.begin();
+    }
+
+    fn begin(&mut self) {
+        let known = self.tried.answer(&self.question);
+        self.stage = known.map_or(Stage::Working(0.0), |answer| Stage::Done(Box::new(answer.clone())));
         self.preliminary = None;
         self.revision += 1;
     }
@@ -276,7 +288,7 @@ impl ClusterBuilder {
     pub fn ask(&mut self, question: &str) {
         if question != self.question || !matches!(self.stage, Stage::Done(_)) {
             question.clone_into(&mut self.question);
-            self.restart();
+            self.begin();
         }
     }
 
@@ -286,95 +298,11 @@ impl ClusterBuilder {
         }
     }
 
-    /// Copies the change that the answer is about into the form.
-    pub fn adopt(&mut self) {
-        let Some(change) = self.answered_change() else { return };
-        let Some(plan) = self.plan_with(&change) else { return };
-        self.plan = plan;
-        // Asking the same again would compare the cluster with itself.
-        if matches!(self.question(), Ok(Question::Change(_))) {
-            self.question = match change {
-                Change::MoreNodes(_) => self.question.clone(),
-                Change::FailureRate(rate) if rate > 0.0 => "failure-rate=0".to_owned(),
-                Change::Reclaim(on) => format!("reclaim={}", if on { "off" } else { "on" }),
-                Change::Early(_) => services::SPLIT_QUESTION.to_owned(),
-                _ => FIRST_QUESTION.to_owned(),
-            };
-        }
-        self.restart();
-    }
-
     /// The baseline and the changed cluster of the answer, for Side by side.
     pub fn sides(&self) -> Option<[Side; 2]> {
         let Stage::Done(answer) = &self.stage else { return None };
         let Ok(Question::Change(change)) = answer.change.as_ref()?.parse() else { return None };
         Some([Side::current(), Side { change: Some(change), ..Side::current() }])
-    }
-
-    /// The plan with a change made to it, if the form can hold that change.
-    fn plan_with(&self, change: &Change) -> Option<ClusterPlan> {
-        let cluster = self.cluster().ok()?;
-        let changed = cluster.changed(change).ok().filter(|changed| changed.nodes() <= MOST_NODES)?;
-        let mut plan = self.plan.clone();
-        let mix = plan.mix();
-        let spec = change.spec();
-        match change {
-            Change::Several(all) => {
-                for part in all {
-                    plan = ClusterBuilder { plan, ..self.clone() }.plan_with(part)?;
-                }
-            }
-            Change::Nodes(_) | Change::MoreNodes(_) => {
-                // The same jobs are a smaller share of a larger cluster.
-                let before = cluster.pool().ok()?;
-                let after = changed.pool().ok()?;
-                let load = (mix.load * before.units + after.units / 2) / after.units.max(1);
-                plan.set_load(load.clamp(Mix::LOADS.0, Mix::LOADS.1));
-                plan.spec.run_nodes = Some(mix.training_nodes(&before)).filter(|nodes| *nodes > 0);
-                plan.spec.nodes = Some(changed.nodes());
-            }
-            Change::Hardware(hardware) => {
-                plan.spec.run_nodes =
-                    mix.run_nodes.map(|nodes| (nodes * changed.nodes() / cluster.nodes()).max(1));
-                plan.spec.hardware = Some(Some(hardware.clone()));
-                plan.spec.nodes = Some(changed.nodes());
-            }
-            Change::Policy(policy) => plan.replace_policy(Some(policy.clone())),
-            Change::Backfill(_) if Policy::all_names().any(|name| *name == *changed.policy.name) => {
-                plan.replace_policy(Some(PolicySpec::named(&changed.policy.name)));
-            }
-            _ if changed.conditions.services != cluster.conditions.services => {
-                plan.spec.services =
-                    Some(changed.conditions.services.iter().map(ToString::to_string).collect());
-            }
-            Change::Quota(..) | Change::Borrow(..) if self.uses_queue_files => return None,
-            _ if spec.teams.is_some() && self.uses_queue_files => return None,
-            _ if spec.teams.is_some() || spec.quotas.is_some() || spec.borrowing.is_some() => {
-                plan.spec.teams = Some(changed.conditions.queues.teams.clone());
-                plan.spec.quotas = None;
-                plan.spec.borrowing = None;
-            }
-            _ if spec.load.is_some() && self.uses_trace => return None,
-            _ => match (spec.load, &spec.params) {
-                (Some(LoadScale::Times(factor)), _) => {
-                    plan.set(&table::LOAD, &(f64::from(mix.load) * factor).round().to_string()).ok()?;
-                }
-                (_, Some(params)) => {
-                    let own = plan.spec.params.get_or_insert_default();
-                    own.retain(|(key, _)| params.iter().all(|(other, _)| !other.eq_ignore_ascii_case(key)));
-                    own.extend_from_slice(params);
-                }
-                _ => spec.given().try_for_each(|setting| plan.set(setting, &spec.get(setting)?).ok())?,
-            },
-        }
-        Some(plan)
-    }
-
-    /// The change that the answer is about, if it is one and the form can hold it.
-    fn answered_change(&self) -> Option<Change> {
-        let Stage::Done(answer) = &self.stage else { return None };
-        let Ok(Question::Change(change)) = answer.change.as_ref()?.parse() else { return None };
-        (answer.labels[0] != answer.labels[1] && self.plan_with(&change).is_some()).then_some(change)
     }
 
     fn cluster(&self) -> Result<Cluster, Refusal> {
@@ -431,6 +359,7 @@ impl ClusterBuilder {
             Ok(mut answer) => {
                 answer.notes.extend(self.unused_settings());
                 answer.notes.extend(self.exclusion_note());
+                self.tried.add(&self.question, &answer);
                 Stage::Done(Box::new(answer))
             }
             Err(problem) => Stage::Refused(view::sentence(&problem)),

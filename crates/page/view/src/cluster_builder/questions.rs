@@ -1,29 +1,30 @@
 //! The what-if questions that the form offers for a cluster.
 
-use switchyard_actions::policy::policy_title;
+use std::fmt::Display;
+
+use switchyard_controls::scenes::side_by_side::{Kind, Proposal};
 use switchyard_engine::what_if::{Change, Cluster};
 use switchyard_fabric::Hardware;
 use switchyard_model::Reliability;
-use switchyard_scheduler::Family;
 
 use super::other::OTHER_KEY;
 use super::services::SPLIT_QUESTION;
 use super::{Choice, ClusterBuilder, QuestionsView, Stage};
 
-/// The questions that have a text field: their key, their title in the menu, the first value, and the field's label.
-const EDITABLE: [(&str, &str, &str, &str); 9] = [
-    ("nodes", "More or fewer nodes", "-8", "Nodes, such as +8, -4 or 72"),
-    ("p95-wait", "Fewest nodes", "1 h", "Target 95th percentile wait"),
-    ("checkpoint", "Checkpoint interval", "30 min", "Checkpoint interval, or off"),
-    ("failure-rate", "Failure rate", "13", "Failures per 1,000 node-days"),
-    ("spares", "Hot spares", "2", "Hot spares"),
-    ("early", "Scale-up lead time", "30 min", "How early the services scale up"),
-    ("load", "More demand", "1.3", "How many times as fast jobs arrive"),
-    ("speedup", "Faster GPUs", "1.5", "Your measured speedup"),
-    (OTHER_KEY, "Any other setting", "order=shortest", "The setting, as KEY=VALUE"),
+const FAILURES: &str = "Failures";
+
+/// The questions that have a text field: their key, their title in the menu, the first value, the field's label, and their group.
+const EDITABLE: [(&str, &str, &str, &str, &str); 9] = [
+    ("nodes", "More or fewer nodes", "-8", "Nodes, such as +8, -4 or 72", Kind::Capacity.title()),
+    ("p95-wait", "Fewest nodes", "1 h", "Target 95th percentile wait", Kind::Capacity.title()),
+    ("speedup", "Faster GPUs", "1.5", "Your measured speedup", Kind::Capacity.title()),
+    ("load", "More demand", "1.3", "How many times as fast jobs arrive", Kind::Users.title()),
+    ("early", "Scale-up lead time", "30 min", "How early the services scale up", Kind::Scheduler.title()),
+    (OTHER_KEY, "Any other setting", "order=shortest", "The setting, as KEY=VALUE", Kind::Scheduler.title()),
+    ("checkpoint", "Checkpoint interval", "30 min", "Checkpoint interval, or off", FAILURES),
+    ("failure-rate", "Failure rate", "13", "Failures per 1,000 node-days", FAILURES),
+    ("spares", "Hot spares", "2", "Hot spares", FAILURES),
 ];
-const POLICIES: [&str; 6] =
-    ["easy-machine", "conservative-machine", "slurm", "seed-lab", "kubernetes", "kubernetes-pack"];
 /// The menu offers questions about this many teams.
 const MAX_TEAMS: usize = 8;
 
@@ -66,54 +67,60 @@ pub(super) fn view(builder: &ClusterBuilder, cluster: Option<&Cluster>) -> Quest
     let current = builder.question.clone();
     let key = current.split('=').next().unwrap_or_default();
     let is_fixed = usual[1..].iter().any(|choice| choice.value == current);
-    let mut others: Vec<Choice> = EDITABLE
-        .iter()
-        .filter(|row| has_services || row.0 != "early")
-        .map(|(own, title, first, _)| {
-            let value = if *own == key && usual.iter().all(|choice| choice.value != current) {
-                current.clone()
-            } else {
-                format!("{own}={first}")
-            };
-            Choice::new(value, *title, if *own == "p95-wait" { "that meet a wait target" } else { "" })
-        })
-        .collect();
-    for team in teams.iter().take(MAX_TEAMS).rev() {
-        let quota = (team.quota.unwrap_or(0.0).round() as u32).saturating_add(8);
-        for (own, title, first) in [("borrow", "Borrowing limit for", 0), ("quota", "Quota for", quota)] {
-            let own = format!("{own}:{}", team.name);
-            let value = if own == key { current.clone() } else { format!("{own}={first}") };
-            others.insert(0, Choice::new(value, format!("{title} {}", team.name), ""));
-        }
+    let proposals = cluster.map(|cluster| {
+        let policy = &cluster.policy;
+        [
+            Proposal::of_capacity(cluster.nodes()),
+            Proposal::of_settings(policy, false),
+            Proposal::of_schedulers(policy),
+        ]
+        .concat()
+    });
+    let proposals = proposals.into_iter().flatten();
+    let mut all: Vec<_> =
+        proposals.map(|one| (one.kind().title(), Choice::new(one.question(), one.title(), ""))).collect();
+    let is_listed =
+        usual.iter().chain(all.iter().map(|(_, choice)| choice)).any(|choice| choice.value == current);
+    // An editable question keeps what the visitor has typed.
+    let value = |own: &str, first: &dyn Display| {
+        if own == key && !is_listed { current.clone() } else { format!("{own}={first}") }
+    };
+    for (own, title, first, _, group) in EDITABLE.into_iter().filter(|row| has_services || row.0 != "early") {
+        let note = if own == "p95-wait" { "that meet a wait target" } else { "" };
+        all.push((group, Choice::new(value(own, &first), title, note)));
     }
-    if let Some(policy) = cluster.map(|cluster| &cluster.policy) {
-        if !policy.discipline.binds_pods() {
-            let (value, title) = if policy.has_backfill() {
-                ("backfill=off", "No backfill")
-            } else {
-                ("backfill=on", "With backfill")
-            };
-            others.push(Choice::new(value, title, ""));
+    for team in teams.iter().take(MAX_TEAMS) {
+        let quota = (team.quota.unwrap_or(0.0).round() as u32).saturating_add(8);
+        for (own, title, first) in [("quota", "Quota for", quota), ("borrow", "Borrowing limit for", 0)] {
+            let question = value(&format!("{own}:{}", team.name), &first);
+            all.push((Kind::Users.title(), Choice::new(question, format!("{title} {}", team.name), "")));
         }
-        let policies =
-            POLICIES.into_iter().chain(Family::Queues.names()).filter(|name| **name != *policy.name);
-        others.extend(
-            policies.map(|name| Choice::new(format!("policy={name}"), policy_title(name), "scheduler")),
-        );
     }
     let presets = Hardware::PRESETS.into_iter().filter_map(Hardware::preset);
-    let presets = presets.filter(|preset| plan.hardware().is_some_and(|own| own != preset));
-    others
-        .extend(presets.map(|preset| {
-            Choice::new(format!("hardware={}", preset.name), &*preset.title, "same GPU count")
-        }));
+    for preset in presets.filter(|preset| plan.hardware().is_some_and(|own| own != preset)) {
+        let choice = Choice::new(format!("hardware={}", preset.name), &*preset.title, "same GPU count");
+        all.push((Kind::Capacity.title(), choice));
+    }
+    let group = |title| {
+        (title, all.iter().filter(|(own, _)| *own == title).map(|(_, choice)| choice.clone()).collect())
+    };
+    let groups = Kind::ALL.map(Kind::title).into_iter().chain([FAILURES]).map(group).collect();
     let argument = match key.split_once(':') {
         Some(("quota", _)) => Some("GPUs that the team owns"),
         Some(("borrow", _)) => Some("GPUs the team may borrow (any = no limit)"),
         _ => EDITABLE.iter().find(|row| row.0 == key && !is_fixed).map(|row| row.3),
     };
     let is_argument_long = key == OTHER_KEY;
-    QuestionsView { current, usual, others, argument, is_argument_long }
+    QuestionsView { current, usual, groups, argument, is_argument_long }
+}
+
+impl QuestionsView {
+    /// The title of a question that the menu offers without a text field.
+    pub(super) fn title_of(&self, question: &str) -> Option<String> {
+        let is_editable = |choice: &Choice| EDITABLE.iter().any(|row| row.1 == choice.title);
+        let mut all = self.groups.iter().flat_map(|(_, choices)| choices).chain(&self.usual);
+        all.find(|choice| choice.value == question && !is_editable(choice)).map(|choice| choice.title.clone())
+    }
 }
 
 pub(super) fn adopt_label(change: &Change, stage: &Stage) -> Option<String> {

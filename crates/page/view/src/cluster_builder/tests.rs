@@ -340,3 +340,17 @@ fn a_what_if_takes_over_the_policy_and_calibration_of_the_replay_check() {
     assert_eq!(builder.calibrate_row().unwrap().text, "off");
     assert_eq!(form(&[], &[]).calibrate_row(), None);
 }
+
+#[test]
+fn answers_stay_as_rows_until_the_cluster_changes() {
+    let mut builder = form(&[], &[]);
+    for question in ["nodes=+8", "limits=exact"] {
+        builder.ask(question);
+        builder.receive(Ok(Answer::default()));
+    }
+    assert_eq!(builder.view().tried.unwrap().questions, ["nodes=+8", "limits=exact"]);
+    builder.ask("nodes=+8");
+    assert!(!builder.is_working());
+    builder.set("load", "50").unwrap();
+    assert!(builder.is_working() && builder.view().tried.is_none());
+}

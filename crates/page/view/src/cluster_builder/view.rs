@@ -5,7 +5,7 @@ use switchyard_format::capital;
 use switchyard_inputs::slurm_conf::about;
 
 use super::preview::Preview;
-use super::{ClusterBuilder, Preliminary, TeamTable, questions, rows};
+use super::{ClusterBuilder, Preliminary, TeamTable, TriedView, questions, rows};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterBuilderView {
@@ -18,6 +18,7 @@ pub struct ClusterBuilderView {
     /// `8 racks, 32 nodes, 256 GPUs`.
     pub totals: String,
     pub questions: QuestionsView,
+    pub tried: Option<TriedView>,
     pub stage: Stage,
     /// The preliminary answer, set only while the stage is [`Stage::Working`].
     pub preliminary: Option<Box<Preliminary>>,
@@ -76,8 +77,8 @@ pub struct QuestionsView {
     pub current: String,
     /// The questions that have their own buttons.
     pub usual: Vec<Choice>,
-    /// The questions that are listed in the menu.
-    pub others: Vec<Choice>,
+    /// The groups of Add a change, each with its heading.
+    pub groups: Vec<(&'static str, Vec<Choice>)>,
     /// The label of the current question's text field, if it has one. The field edits what follows the equals sign.
     pub argument: Option<&'static str>,
     /// Whether the question's text field holds more than a number.
@@ -110,6 +111,7 @@ impl ClusterBuilder {
             (None, Err(problem)) => Stage::Refused(sentence(&problem)),
             (None, Ok(_)) => self.stage.clone(),
         };
+        let questions = questions::view(self, cluster.as_ref().ok());
         let mix = given.trace.is_none().then(|| self.plan.mix());
         ClusterBuilderView {
             preview: cluster
@@ -118,7 +120,8 @@ impl ClusterBuilder {
                 .zip(fleet.as_ref())
                 .map(|(cluster, fleet)| Preview::of(cluster, fleet, mix.as_ref(), self.plan.seed())),
             totals: fleet.as_ref().map(about).unwrap_or_default(),
-            questions: questions::view(self, cluster.as_ref().ok()),
+            tried: self.tried.view(&questions).filter(|_| wrong.is_none()),
+            questions,
             adopt: self
                 .answered_change()
                 .filter(|_| wrong.is_none())

@@ -18,12 +18,15 @@ pub enum SceneControl {
     /// Shows all options side by side.
     Segments(Choice),
     Menu(Menu),
+    GroupedMenu(GroupedMenu),
 }
 
 impl SceneControl {
     pub const fn is_main(&self) -> bool {
         match self {
-            SceneControl::Button(Button { is_main, .. }) | SceneControl::Switch { is_main, .. } => *is_main,
+            SceneControl::Button(Button { is_main, .. })
+            | SceneControl::Switch { is_main, .. }
+            | SceneControl::GroupedMenu(GroupedMenu { is_main, .. }) => *is_main,
             SceneControl::Slider(choice) | SceneControl::Stepper(choice) | SceneControl::Segments(choice) => {
                 choice.is_main
             }
@@ -33,7 +36,10 @@ impl SceneControl {
 
     /// Leaves the gold to a button elsewhere on the page.
     pub const fn demote(&mut self) {
-        if let SceneControl::Button(Button { is_main, .. }) | SceneControl::Switch { is_main, .. } = self {
+        if let SceneControl::Button(Button { is_main, .. })
+        | SceneControl::Switch { is_main, .. }
+        | SceneControl::GroupedMenu(GroupedMenu { is_main, .. }) = self
+        {
             *is_main = false;
         }
     }
@@ -45,6 +51,15 @@ pub struct Menu {
     pub label: String,
     pub about: &'static str,
     pub items: Vec<(String, Intent)>,
+}
+
+/// A menu with a heading for each group. A group without one follows a divider.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GroupedMenu {
+    pub label: &'static str,
+    pub about: &'static str,
+    pub groups: Vec<(&'static str, Vec<(String, Intent)>)>,
+    pub is_main: bool,
 }
 
 /// What the buttons of a presenter's clicker do.
@@ -73,10 +88,6 @@ pub enum ButtonIcon {
     Partition,
     Plus,
     Next,
-    /// The button opens and closes a ranking, and is outlined while that is open.
-    Ranking {
-        is_open: bool,
-    },
     /// The failure's own icon, or one for its repair.
     Failure {
         failure: Failure,

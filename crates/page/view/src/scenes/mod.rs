@@ -34,7 +34,7 @@ use switchyard_model::{NodeId, SimDuration, SimTime};
 use switchyard_scheduler::metrics::Window;
 use switchyard_sim::World;
 
-pub use self::controls::{Button, ButtonIcon, Choice, Clicker, Menu, SceneControl};
+pub use self::controls::{Button, ButtonIcon, Choice, Clicker, GroupedMenu, Menu, SceneControl};
 pub use self::jobs::TableView;
 pub(crate) use self::own_caption::ending;
 pub use self::panel::ScenePanel;
@@ -140,8 +140,6 @@ pub struct Lead {
 pub struct LeadOfPair {
     /// A link below the explanation.
     pub action: Option<Offer>,
-    /// What the bars of the strip cover, such as "11 workloads". If this is set, the key explains the strip instead of the scene.
-    pub sample: Option<String>,
     /// The confidence interval, as a sentence for the number's tooltip. It may be empty.
     pub interval: String,
 }

@@ -29,7 +29,7 @@ pub static HARDWARE: Setting = Setting {
 
 pub static PROFILES: Setting = Setting {
     help: "How jobs communicate: mixed, data-parallel, tensor-parallel, moe, trace, off, a list of rules, or a file [default: mixed]\n\n\
-           Only has an effect with --hardware. A job's own profile comes first, and trace uses no others.",
+           Only has an effect with --hardware. A job's own profile takes precedence. With trace, other jobs get none.",
     example: "off",
     defaults: &[(Command, "mixed")],
     effect: effect!(Conditions, |profiles, run| run.profiles.clone_from(profiles)),

@@ -1,8 +1,8 @@
 //! Starts a world in the middle of a long trace, by replaying the earlier part with the scheduler alone.
 //!
-//! # Opening a moment of a comparison
+//! # Opening a moment of the replay check
 //!
-//! The scene can depart from the results of a comparison. Its first jobs wait a few seconds for a leader, and
+//! The scene can depart from the replay. Its first jobs wait a few seconds for a leader, and
 //! it ignores a trace's date, which affects Slurm's backfill slightly. The `multifactor-v01` policies also charge
 //! accounts later.
 //!

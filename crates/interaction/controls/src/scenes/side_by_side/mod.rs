@@ -5,6 +5,7 @@
 
 pub mod examples;
 mod names;
+mod proposals;
 mod side;
 #[cfg(test)]
 mod tests;
@@ -14,11 +15,15 @@ use std::sync::Arc;
 
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
+use switchyard_scheduler::Policy;
+use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{PolicySpec, values};
 use switchyard_sim::Command;
 
 use self::examples::ExampleRun;
-pub use self::names::{SETTINGS, SideName};
+pub use self::names::SideName;
+pub(crate) use self::proposals::heavy_weight;
+pub use self::proposals::{Kind, Proposal};
 pub use self::side::Side;
 pub(super) use self::side::read_change;
 use super::{
@@ -53,6 +58,10 @@ pub(super) const SIDE_KEYS: [(&str, &str); 2] = [("left", "left_change"), ("righ
 const RUN_KEYS: [&str; 5] = ["hardware", "trace", "lab", "lab_file", "scenario"];
 /// The key of the one intent that only moves the clock.
 const PAUSE_AT: &str = "pause_at";
+/// The key of the intent that plays a row of the list on the right.
+const WATCH: &str = "watch";
+/// The list keeps this many of the changes that the visitor has tried.
+const MOST_ROWS: usize = 10;
 
 fn enter(command: &PageCommand) -> Option<OpenScene> {
     matches!(command, PageCommand::Run(RunCommand::Scene(SceneCommand::SideBySide(..))))
@@ -64,8 +73,12 @@ pub struct Pair {
     pub sides: [Side; 2],
     /// 0 is the run's own jobs. The others add to the seed of generated jobs, or number the slices of a trace.
     pub workload: u32,
-    /// Whether the strip shows the ranking of "What matters most?".
-    pub shows_levers: bool,
+    /// The right sides that have been tried against the left one, in that order.
+    tried: Vec<Side>,
+    /// Whether the list also has every setting of the left side's scheduler.
+    pub lists_all: bool,
+    /// Whether the run should go to the moment at which the queues differ most, once the replays have found it.
+    pub seeks_peak: bool,
     /// The side that Details describes. A cluster that is too large to play twice shows only this one.
     pub main_side: usize,
     /// `None` if the scene was opened on another run, such as the visitor's trace.
@@ -75,7 +88,16 @@ pub struct Pair {
 
 impl Pair {
     pub const fn on_open_run(sides: [Side; 2]) -> Pair {
-        Pair { sides, workload: 0, shows_levers: false, main_side: RIGHT, example: None, revision: 0 }
+        Pair {
+            sides,
+            workload: 0,
+            tried: Vec::new(),
+            lists_all: false,
+            seeks_peak: false,
+            main_side: RIGHT,
+            example: None,
+            revision: 0,
+        }
     }
 
     pub fn into_scene(self) -> OpenScene {
@@ -105,12 +127,64 @@ impl Pair {
         Intent::SideBySide(left.to_string().into(), right.to_string().into())
     }
 
-    pub fn play_workload(workload: u32) -> Intent {
-        Self::edit("run", &workload.to_string())
+    /// Adds a row to the list if it is new, and plays it on the right.
+    pub fn watch(side: &Side) -> Intent {
+        Self::edit(WATCH, &side.to_string())
     }
 
-    pub fn show_levers(is_shown: bool) -> Intent {
-        Self::edit("strip", if is_shown { "levers" } else { "workloads" })
+    pub fn list_all() -> Intent {
+        Self::edit("strip", "levers")
+    }
+
+    pub fn clear_list() -> Intent {
+        Self::edit("changes", "")
+    }
+
+    /// The changes to the left side's policy that would have an effect.
+    pub fn settings(&self, source: &RunSource) -> Vec<Proposal> {
+        let policy = self.left_policy(source);
+        policy.map(|policy| Proposal::of_settings(&policy, source.is_snapshot())).unwrap_or_default()
+    }
+
+    pub fn left_policy(&self, source: &RunSource) -> Option<Policy> {
+        let spec = self.sides[LEFT].policy_in(source);
+        let base = source.policy(&spec.base).ok()?;
+        Some(spec.variant(Some(&base), JobChanges::default()).ok()?.policy)
+    }
+
+    /// The right side of each row of the list. The one that is playing is always among them.
+    pub fn rows(&self, source: &RunSource) -> Vec<Side> {
+        let [left, right] = &self.sides;
+        let settings = self.settings(source);
+        let listed = settings.iter().filter(|_| self.lists_all);
+        let mut rows: Vec<Side> = listed.filter_map(|one| one.applied_to(left)).collect();
+        // A new baseline may have one of the settings that were tried.
+        let has_effect = |side: &&Side| match Proposal::between(left, side) {
+            Some(setting @ Proposal::Setting(..)) => settings.contains(&setting),
+            _ => true,
+        };
+        for side in self.tried.iter().filter(has_effect).chain([right]) {
+            if !rows.contains(side) {
+                rows.push(side.clone());
+            }
+        }
+        rows
+    }
+
+    /// Keeps the answer that was playing in the list. If the left side has changed, the list's proposals apply to the new one.
+    fn carry_list(&mut self, [left, right]: &[Side; 2]) {
+        if *left != self.sides[LEFT] {
+            let moved = |side: &Side| Proposal::between(left, side)?.applied_to(&self.sides[LEFT]);
+            self.tried =
+                self.tried.iter().filter_map(moved).filter(|side| *side != self.sides[LEFT]).collect();
+        } else if *right != self.sides[RIGHT] {
+            for side in [right, &self.sides[RIGHT]] {
+                if side != left && !self.tried.contains(side) {
+                    self.tried.push(side.clone());
+                }
+            }
+            self.tried.drain(..self.tried.len().saturating_sub(MOST_ROWS));
+        }
     }
 
     pub fn choose_main_side(side: usize) -> Intent {
@@ -138,7 +212,7 @@ impl Pair {
                 keys(key).map_or(Ok(()), |value| pair.set(key, value))?;
             }
         }
-        for key in ["left", "left_change", "right", "right_change", "run", "strip", "side"] {
+        for key in ["left", "left_change", "right", "right_change", "run", "changes", "strip", "side"] {
             keys(key).map_or(Ok(()), |value| pair.set(key, value))?;
         }
         Ok(pair)
@@ -153,12 +227,22 @@ impl Pair {
                 side.change = Some(read_change(value).map_err(invalid)?);
             }
             ("run", _) => self.workload = values::whole(value, 0, OTHER_WORKLOADS).map_err(invalid)?,
-            ("strip", _) => self.shows_levers = value == "levers",
+            ("strip", _) => self.lists_all = value == "levers",
+            ("changes", _) => {
+                let ids = value.split(',').filter(|id| !id.is_empty()).take(MOST_ROWS);
+                let proposals: Vec<_> =
+                    ids.map(Proposal::from_id).collect::<Result<_, _>>().map_err(invalid)?;
+                self.tried =
+                    proposals.into_iter().filter_map(|one| one.applied_to(&self.sides[LEFT])).collect();
+                self.lists_all = false;
+            }
+            (WATCH, _) => (self.sides[RIGHT], self.seeks_peak) = (value.parse()?, true),
             ("side", _) => self.main_side = usize::from(value != "left"),
             ("example", _) => {
                 let run = ExampleRun::named(value).map_err(invalid)?;
                 let [left, right] = run.example.sides;
                 (self.sides, self.workload, self.example) = ([left.parse()?, right.parse()?], 0, Some(run));
+                (self.tried, self.lists_all) = (Vec::new(), false);
             }
             ("nodes" | "load", Some(run)) => run.set(key, value).map_err(invalid)?,
             _ => return Err(format!("{key} can't be changed in this scene")),
@@ -204,8 +288,9 @@ impl Pair {
         Ok(true)
     }
 
-    fn switch_to(&mut self, next: Pair, driver: &mut dyn Driver) -> Result<(), IntentError> {
-        if self.shows_levers == next.shows_levers {
+    fn switch_to(&mut self, next: Pair, restarts: bool, driver: &mut dyn Driver) -> Result<(), IntentError> {
+        let plays = |pair: &Pair| (pair.sides.clone(), pair.workload, pair.main_side, pair.example);
+        if restarts || plays(self) != plays(&next) {
             let of_example = next.source().filter(|_| next.example != self.example);
             // Both sides need the whole history, so a run that skipped its beginning starts over.
             let source = of_example.unwrap_or_else(|| RunSource { from: None, ..driver.source().clone() });
@@ -231,7 +316,14 @@ impl SceneSession for Pair {
             keys.extend(side.change_for_link().map(|change| (change_key, change)));
         }
         keys.extend((self.workload > 0).then(|| ("run", self.workload.to_string())));
-        keys.extend(self.shows_levers.then(|| ("strip", "levers".to_owned())));
+        // Only proposals are stored, because any other change could have a script or a name from the visitor's files.
+        let tried: Vec<_> = self
+            .tried
+            .iter()
+            .filter_map(|side| Some(Proposal::between(&self.sides[LEFT], side)?.id()))
+            .collect();
+        keys.extend((!tried.is_empty()).then(|| ("changes", tried.join(","))));
+        keys.extend(self.lists_all.then(|| ("strip", "levers".to_owned())));
         keys.extend((self.main_side == LEFT).then(|| ("side", "left".to_owned())));
         keys
     }
@@ -245,11 +337,17 @@ impl SceneSession for Pair {
             driver.go_to(SimTime::from_micros(micros));
             return Response::Handled(None);
         }
-        let mut next = self.clone();
+        let (mut next, restarts) =
+            (Pair { seeks_peak: false, ..self.clone() }, matches!(command, RunCommand::Scene(_)));
         let result = match next.apply(command, driver) {
             Ok(false) => return Response::Ignored,
-            Ok(true) if next == *self && !matches!(command, RunCommand::Scene(_)) => Ok(()),
-            Ok(true) => self.switch_to(next, driver),
+            Ok(true) if next == *self && !restarts => Ok(()),
+            Ok(true) => {
+                if next.example.map(|run| run.example) == self.example.map(|run| run.example) {
+                    next.carry_list(&self.sides);
+                }
+                self.switch_to(next, restarts, driver)
+            }
             Err(problem) => Err(IntentError::CannotRun(problem)),
         };
         Response::Handled(result.err().map(|error| error.to_string()))

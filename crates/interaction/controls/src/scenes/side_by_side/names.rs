@@ -4,26 +4,11 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::Change;
 use switchyard_settings::OF_CONF;
 
+use super::proposals::SETTINGS;
 use super::{Pair, Side};
 use switchyard_actions::kubernetes::SCHEDULERS;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::{capitalised, counted};
-
-/// The settings that have names: their modifiers, their name, and the name of a side without them.
-pub const SETTINGS: [(&str, &str, &str); 12] = [
-    ("backfill=off", "backfill off", "backfill on"),
-    ("backfill=on", "backfill on", "backfill off"),
-    ("weight-size=100000+PriorityFavorSmall=yes", "small jobs first", "usual weights"),
-    ("weight-size=100000", "large jobs first", "usual weights"),
-    ("weight-age=100000", "older jobs first", "usual weights"),
-    ("weight-fairshare=100000", "more fair share", "usual weights"),
-    ("weight-fairshare=0", "fair share off", "fair share on"),
-    ("order=shortest", "shortest jobs first", "usual order"),
-    ("order=multifactor", "multifactor priority", "usual order"),
-    ("preempt=never", "preemption off", "preemption on"),
-    ("limits=exact", "exact limits", "requested limits"),
-    ("limits=padded:3", "limits of 3 × runtime", "requested limits"),
-];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SideName {
@@ -90,9 +75,9 @@ impl Side {
         let of_policy = text.split_once('+').map(|(_, modifiers)| {
             match SETTINGS
                 .iter()
-                .find(|setting| without_large_numbers(setting.0).eq(without_large_numbers(modifiers)))
+                .find(|setting| without_large_numbers(setting.modifiers).eq(without_large_numbers(modifiers)))
             {
-                Some(&(_, name, opposite)) => (name.to_owned(), opposite),
+                Some(setting) => (setting.name.to_owned(), setting.opposite),
                 None => (modifiers.replace('+', ", "), "no change"),
             }
         });

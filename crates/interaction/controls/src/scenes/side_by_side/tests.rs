@@ -72,3 +72,37 @@ fn the_keys_restore_every_kind_of_side() {
         assert_eq!(reopened.session_as(), Some(&pair));
     }
 }
+
+#[test]
+fn every_proposal_is_a_question_a_side_and_a_name_in_links() {
+    let source = pair("current", "current").source().unwrap();
+    for baseline in [
+        "current",
+        "current+backfill=off",
+        "current+weight-age=50000+PriorityFavorSmall=yes",
+        "easy-machine",
+        "kube-scheduler",
+        "kueue",
+    ] {
+        let pair = pair(baseline, "current");
+        let (left, policy) = (&pair.sides[LEFT], pair.left_policy(&source).unwrap());
+        for proposal in
+            [Proposal::of_capacity(16), pair.settings(&source), Proposal::of_schedulers(&policy)].concat()
+        {
+            let side = proposal.applied_to(left).unwrap();
+            assert_eq!(Proposal::between(left, &side), Some(proposal), "{baseline}");
+            assert_eq!(Proposal::from_id(&proposal.id()), Ok(proposal));
+            read_change(&proposal.question()).unwrap();
+            worlds::of(&Pair { sides: [left.clone(), side], ..pair.clone() }, &source).unwrap();
+        }
+    }
+}
+
+#[test]
+fn a_favored_factor_outweighs_the_weights_that_a_site_already_has() {
+    let pair = pair("current+weight-fairshare=500000+PriorityFavorSmall=yes", "current");
+    let settings = pair.settings(&pair.source().unwrap());
+    let question = |title| settings.iter().find(|proposal| proposal.title() == title).unwrap().question();
+    assert_eq!(question("More fair share"), "weight-fairshare=5000000");
+    assert_eq!(question("Large jobs first"), "weight-size=5000000 and PriorityFavorSmall=no");
+}

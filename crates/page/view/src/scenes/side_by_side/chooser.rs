@@ -2,7 +2,7 @@
 
 use switchyard_actions::kubernetes::SCHEDULERS;
 use switchyard_controls::intent::{Intent, Tab};
-use switchyard_controls::scenes::side_by_side::{Pair, SETTINGS, Side};
+use switchyard_controls::scenes::side_by_side::{LEFT, Pair, Proposal, RIGHT, Side};
 use switchyard_scheduler::Policy;
 
 use crate::scenes::Run;
@@ -19,10 +19,18 @@ impl SideOption {
     pub fn all(run: Run<'_>, index: usize) -> Vec<Vec<SideOption>> {
         let Some(pair) = run.session::<Pair>() else { return Vec::new() };
         let (source, chosen) = (run.source, &pair.sides[index]);
+        let playing = Proposal::between(&pair.sides[LEFT], &pair.sides[RIGHT])
+            .filter(|_| index == LEFT && !pair.differs_only_in_backfill());
         let option = |side: &Side, beside: &Side| {
             let is_chosen = chosen.change.is_none() && side.policy_in(source) == chosen.policy_in(source);
             let mut sides = pair.sides.clone();
             sides[index] = side.clone();
+            // The change that is playing is one to the baseline, so it follows a new baseline.
+            if let Some(moved) =
+                playing.and_then(|proposal| proposal.applied_to(side)).filter(|moved| moved != side)
+            {
+                sides[RIGHT] = moved;
+            }
             let intents = Vec::from_iter((!is_chosen).then(|| Pair::play(&sides)));
             SideOption { label: side.name_beside(beside, source).full, is_chosen, intents }
         };
@@ -33,18 +41,9 @@ impl SideOption {
             false => (Side::named(Side::SLURM), Policy::named(Side::SLURM).ok()),
         };
 
-        let applies = |modifiers: &str, policy: &Policy| match modifiers.split_once('=') {
-            Some(("backfill", value)) => (value == "off") == policy.has_backfill(),
-            Some(("limits", _)) => !source.is_snapshot(),
-            Some(("order", order)) => order != policy.order.name() && policy.textbook().is_none(),
-            Some(("preempt", _)) => false,
-            _ => policy.order.multifactor().is_some(),
-        };
-        let varied: Vec<Side> = SETTINGS
-            .iter()
-            .filter(|(modifiers, ..)| policy.as_ref().is_some_and(|policy| applies(modifiers, policy)))
-            .filter_map(|(modifiers, ..)| format!("{slurm}+{modifiers}").parse().ok())
-            .collect();
+        let proposals = policy.map(|policy| Proposal::of_settings(&policy, source.is_snapshot()));
+        let varied: Vec<Side> =
+            proposals.into_iter().flatten().filter_map(|one| one.applied_to(&slurm)).collect();
         let mut settings = vec![option(&slurm, varied.first().unwrap_or(&slurm))];
         settings.extend(varied.iter().map(|side| option(side, &slurm)));
 

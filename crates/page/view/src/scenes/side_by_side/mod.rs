@@ -10,16 +10,17 @@ mod words;
 use std::sync::Arc;
 
 use switchyard_controls::intent::{FullPage, Intent};
-use switchyard_controls::scenes::side_by_side::Pair;
 use switchyard_controls::scenes::side_by_side::examples::{self, ExampleRun};
+use switchyard_controls::scenes::side_by_side::{Kind, LEFT, Pair, Proposal};
 
 pub use self::chooser::SideOption;
 use self::divergence::Search;
+pub use self::results::LIST_TITLE;
 use self::results::Results;
 pub use self::sides::{Counts, SideView, SidesView};
-pub use self::surveys::{Answer, Surveys};
+pub use self::surveys::Surveys;
 pub use self::words::{added_note, job_note, order_note};
-use super::{Button, ButtonIcon, Choice, Menu, Run, SceneControl, SceneModel, SceneView};
+use super::{Button, Choice, GroupedMenu, Menu, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;
 use crate::situation::Situation;
 
@@ -43,14 +44,14 @@ impl SceneModel for SideBySide {
         let (sides, results) = (SidesView::of(run, pair), Results::of(run, pair));
         view.caption = Some(words::caption(&sides, run, &results, self.search.found, now, story));
         view.sides = Some(Arc::new(sides));
-        view.controls = controls(pair);
+        view.controls = controls(run, pair);
         view.size = pair.example.and_then(|example| example.nodes).map(|nodes| size(nodes, pair));
         results.add_to(&mut view, run);
         view
     }
 }
 
-fn controls(pair: &Pair) -> Vec<SceneControl> {
+fn controls(run: Run<'_>, pair: &Pair) -> Vec<SceneControl> {
     let examples =
         examples::ALL.iter().map(|example| (example.question.to_owned(), Pair::open_example(example.name)));
     let others = [
@@ -58,15 +59,7 @@ fn controls(pair: &Pair) -> Vec<SceneControl> {
         ("Try a what-if", Intent::ShowClusterBuilder(true)),
     ];
     let mut controls = vec![
-        SceneControl::Button(Button {
-            name: "What matters most?",
-            short: "What matters?",
-            icon: ButtonIcon::Ranking { is_open: pair.shows_levers },
-            about: "Rank this scheduler's settings by how much they change the mean wait",
-            intent: Pair::show_levers(!pair.shows_levers),
-            // Once the ranking is open, the next step is to choose one of its rows.
-            is_main: !pair.shows_levers,
-        }),
+        SceneControl::GroupedMenu(add_a_change(run, pair)),
         SceneControl::Button(Button {
             name: "Kill a node on both",
             about: "Crash the same node in both clusters",
@@ -80,6 +73,34 @@ fn controls(pair: &Pair) -> Vec<SceneControl> {
         items: examples.chain(others.map(|(label, intent)| (label.to_owned(), intent))).collect(),
     }));
     controls
+}
+
+fn add_a_change(run: Run<'_>, pair: &Pair) -> GroupedMenu {
+    let left = match run.twin {
+        Some(twin) if pair.main_side != LEFT => twin.time().world(),
+        _ => run.world(),
+    };
+    let nodes = left.fleet().nodes().len() as u32;
+    // A snapshot's jobs are already running on its nodes.
+    let capacity = if run.source.is_snapshot() { Vec::new() } else { Proposal::of_capacity(nodes) };
+    let schedulers = pair.left_policy(run.source).map(|policy| Proposal::of_schedulers(&policy));
+    let proposals = [capacity, pair.settings(run.source), schedulers.unwrap_or_default()].concat();
+    let item =
+        |proposal: &Proposal| Some((proposal.title(), Pair::watch(&proposal.applied_to(&pair.sides[LEFT])?)));
+    let group = |kind: Kind| {
+        (kind.title(), proposals.iter().filter(|one| one.kind() == kind).filter_map(item).collect())
+    };
+    let mut groups: Vec<(_, Vec<_>)> = Kind::ALL.map(group).into();
+    let all = (!pair.lists_all).then(|| ("Try every setting".to_owned(), Pair::list_all()));
+    let clear = (pair.rows(run.source).len() > 1).then(|| ("Clear the list".to_owned(), Pair::clear_list()));
+    groups.push(("", all.into_iter().chain(clear).collect()));
+    groups.retain(|(_, items)| !items.is_empty());
+    GroupedMenu {
+        label: "Add a change",
+        about: "Try one more change on the same jobs",
+        groups,
+        is_main: true,
+    }
 }
 
 fn load(current: u32) -> SceneControl {

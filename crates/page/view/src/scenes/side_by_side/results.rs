@@ -1,20 +1,20 @@
-//! The part of the scene that comes from whole replays: the leading number and the strip.
+//! The part of the scene that comes from whole replays: the leading number and the list of changes.
 
 mod bars;
-mod strip;
+mod list;
 
 use std::sync::Arc;
 
 use switchyard_actions::baseline::visitor_acts;
-use switchyard_controls::findings::{Findings, Group, Question, Row, Verdict, Waits};
+use switchyard_controls::findings::{Findings, Row, Verdict, Waits};
 use switchyard_controls::intent::{CompareIntent, Intent};
-use switchyard_controls::scenes::side_by_side::{Pair, SideName};
+use switchyard_controls::scenes::side_by_side::{Kind, Pair, Proposal, SideName};
 use switchyard_drawing::Color;
 
+use self::bars::MeanWaits;
 pub(super) use self::bars::durations;
-use self::bars::{MeanWaits, duration};
-use self::strip::ResultStrip;
-use super::{Answer, Surveys};
+pub use self::list::LIST_TITLE;
+use self::list::ListStrip;
 use crate::captions::{LabLink, Offer, Tone};
 use crate::cost::Cost;
 use crate::scenes::{Lead, LeadOfPair, Run, SceneView, Strip, StripChart};
@@ -32,8 +32,7 @@ const ON_KTH: &str = "It depends on the jobs. On a real trace (KTH), exact limit
 /// What the workers have found out about a pair so far.
 pub(super) struct Results<'a> {
     pub(super) pair: &'a Pair,
-    /// The answer that the strip is about.
-    shown: Option<&'a Answer>,
+    has_failed: bool,
     /// The row that compares the two sides, and the findings that it is part of.
     pub(super) playing: Option<(&'a Findings, &'a Row)>,
     /// Whether the visitor has caused faults, which the replays leave out.
@@ -42,40 +41,25 @@ pub(super) struct Results<'a> {
 
 impl<'a> Results<'a> {
     pub(super) fn of(run: Run<'a>, pair: &'a Pair) -> Results<'a> {
-        let answer = |question: Question| run.surveys?.answer(&question);
-        let shown = answer(Surveys::shown(pair, run.source));
-        let answers = [shown, answer(Question::pair(&pair.sides))].into_iter().flatten().flatten();
-        let rows =
-            answers.filter_map(|findings| Some((&**findings, &findings.rows[findings.row_of(&pair.sides)?])));
+        let playing = run.surveys.and_then(|surveys| surveys.playing(pair));
         Results {
             pair,
-            shown,
-            playing: rows.min_by_key(|(findings, _)| !findings.is_done),
+            has_failed: matches!(playing, Some(Err(_))),
+            playing: playing.and_then(Result::ok),
             has_actions: !visitor_acts(run.world(), &run.source.scenario).is_empty(),
         }
     }
 
-    /// The findings that the strip shows.
-    pub(super) fn findings(&self) -> Option<&'a Findings> {
-        self.shown?.as_deref().ok()
-    }
-
     pub(super) fn add_to(&self, view: &mut SceneView, run: Run<'_>) {
-        let Results { pair, shown, playing, has_actions } = *self;
-        let (findings, names) = (self.findings(), pair.names(run.source));
-        let mut lead = lead(pair, playing, &names, has_actions);
-        let levers = findings.filter(|_| pair.shows_levers);
+        let Results { pair, has_failed, playing, has_actions } = *self;
+        let mut lead = lead(pair, playing, &pair.names(run.source), has_actions);
         lead.pair = Some(LeadOfPair {
-            action: matches!(shown, Some(Err(_)))
-                .then(|| Offer::new("Try again", Intent::Compare(CompareIntent::Retry))),
-            sample: levers.map(Findings::sample),
+            action: has_failed.then(|| Offer::new("Try again", Intent::Compare(CompareIntent::Retry))),
             interval: playing.map(|(_, row)| row.interval.clone()).unwrap_or_default(),
         });
-        if let Some(levers) = levers {
-            lead.explanation += &format!("\n{}", levers.assumptions);
-        }
         view.lead = Some(lead);
 
+        let findings = playing.map(|(findings, _)| findings);
         let mut note = (pair.example.map_or("", |run| run.example.credit).to_owned(), Color::Muted);
         if let Some(findings) = findings.filter(|findings| !findings.fit.is_empty()) {
             let color = if findings.caution.is_empty() { Color::Muted } else { Color::Warning };
@@ -84,24 +68,16 @@ impl<'a> Results<'a> {
         if has_actions {
             note.0.insert_str(0, "These replays leave out your faults. ");
         }
-        let height = if pair.shows_levers { 256.0 } else { 176.0 };
-        let chart: Arc<dyn StripChart> =
-            Arc::new(ResultStrip { answer: shown.cloned(), pair: pair.clone(), names, note });
+        let chart: Arc<dyn StripChart> = Arc::new(ListStrip::of(run, pair, note));
         view.slide = findings.map(|_| Arc::clone(&chart));
-        view.strip = Some(Strip { chart, height, period: None, steppers: Vec::new() });
+        view.strip = Some(Strip { chart, height: 256.0, period: None, steppers: Vec::new() });
     }
 }
 
-/// The number describes the workload that is playing. Beside the levers, it describes all workloads, as their bars do.
+/// The number describes the workload that is playing.
 fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], has_actions: bool) -> Lead {
-    let label = match playing {
-        _ if has_actions => "Mean wait, no faults",
-        _ if !pair.shows_levers => "Mean wait, all jobs",
-        Some((findings, _)) if findings.is_sliced => "Mean wait, all slices",
-        _ => "Mean wait, all workloads",
-    };
     let number = Cost {
-        label,
+        label: if has_actions { "Mean wait, no faults" } else { "Mean wait, all jobs" },
         value: "…".to_owned(),
         unit: String::new(),
         detail: String::new(),
@@ -110,25 +86,23 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
     };
     let mut lead = Lead::new(number, BACKFILL);
     let Some((findings, row)) = playing else { return lead };
-    let waits =
-        if pair.shows_levers { row.total.as_ref() } else { row.workloads.get(pair.workload as usize) };
-    let Some(waits) = waits else { return lead };
+    let Some(waits) = row.workloads.get(pair.workload as usize) else { return lead };
     let (value, unit, tone) = difference(waits, row.verdict);
     lead.number = Cost { value, unit: unit.to_owned(), tone, ..lead.number };
     lead.chart = Some(Arc::new(MeanWaits {
         names: names.each_ref().map(|name| name.short.clone()),
         secs: waits.secs,
     }));
-    lead.lab = match row.group {
-        Some(Group::Limits) => LIMITS,
-        Some(Group::Weights) => WEIGHTS,
-        Some(Group::Scheduler | Group::Scoring | Group::Preemption) => GANGS,
-        Some(Group::Backfill) | None => BACKFILL,
+    let proposal = Proposal::between(&pair.sides[0], &pair.sides[1]);
+    let is_about_limits = proposal.is_some_and(|proposal| proposal.kind() == Kind::Users);
+    lead.lab = match proposal {
+        _ if is_about_limits => LIMITS,
+        Some(Proposal::Setting(..)) if !pair.differs_only_in_backfill() => WEIGHTS,
+        Some(Proposal::Scheduler(..)) => GANGS,
+        _ => BACKFILL,
     };
-    let is_surprising =
-        row.group == Some(Group::Limits) && row.verdict == Some(Verdict::Worse) && !findings.is_sliced;
-    let detail =
-        if pair.shows_levers && waits.is_comparable { by_size(waits) } else { waits.utilization_sentence() };
+    let is_surprising = is_about_limits && row.verdict == Some(Verdict::Worse) && !findings.is_sliced;
+    let detail = waits.utilization_sentence();
     lead.explanation =
         [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.mismatch }].join("\n");
     // A phone has no room for the cautions themselves.
@@ -158,13 +132,4 @@ fn difference(waits: &Waits, verdict: Option<Verdict>) -> (String, &'static str,
         (false, _) => ("longer", Tone::Plain),
     };
     (value, unit, tone)
-}
-
-fn by_size(waits: &Waits) -> String {
-    let sentences = waits.sizes.iter().map(|size| match size.secs[1] - size.secs[0] {
-        -0.5..0.5 => format!("{} wait just as long.", size.name),
-        less @ ..0.0 => format!("{} wait {} less.", size.name, duration(-less, -less, 0)),
-        more => format!("{} wait {} longer.", size.name, duration(more, more, 0)),
-    });
-    sentences.collect::<Vec<_>>().join(" ")
 }

@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use switchyard_controls::findings::{Findings, Question};
-use switchyard_controls::scenes::side_by_side::Pair;
+use switchyard_controls::findings::{Findings, Question, Row};
+use switchyard_controls::scenes::side_by_side::{Pair, Side};
 use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::RunSource;
 
 /// How many earlier answers are kept, so that going back to one takes no time.
-const MOST_KEPT: usize = 16;
+const MOST_KEPT: usize = 32;
 
 /// The findings so far, or why there are none.
-pub type Answer = Result<Arc<Findings>, String>;
+type Answer = Result<Arc<Findings>, String>;
 
 #[derive(Debug, Default)]
 pub struct Surveys {
@@ -38,31 +38,49 @@ impl Surveys {
         !is_same
     }
 
-    pub fn answer(&self, question: &Question) -> Option<&Answer> {
-        self.answers.iter().find(|(asked, _)| asked == question).map(|(_, answer)| answer)
+    /// The answer that has the row of these two sides. A failure only counts if they were asked about alone.
+    fn find(&self, left: &Side, right: &Side) -> Option<(&Question, &Answer, usize)> {
+        let [left, right] = [left, right].map(Side::to_string);
+        self.answers.iter().find_map(|(question, answer)| {
+            let Question::Changes(sides) = question else { return None };
+            let (baseline, others) = sides.split_first()?;
+            let index = others.iter().position(|other| *other == right)?;
+            (*baseline == left && (answer.is_ok() || others.len() == 1)).then_some((question, answer, index))
+        })
     }
 
-    /// The question that the strip is about.
-    pub fn shown(pair: &Pair, source: &RunSource) -> Question {
-        if pair.shows_levers { Question::levers(&pair.sides, source) } else { Question::pair(&pair.sides) }
+    /// What is known about two sides so far, or why they can't be compared.
+    pub fn row(&self, left: &Side, right: &Side) -> Option<Result<(&Findings, &Row), &str>> {
+        Some(match self.find(left, right)? {
+            (_, Ok(findings), index) => Ok((findings, findings.rows.get(index)?)),
+            (_, Err(problem), _) => Err(problem),
+        })
     }
 
-    /// Whether the strip's question has its final answer.
-    pub fn is_answered(&self, pair: &Pair, source: &RunSource) -> bool {
-        matches!(self.answer(&Self::shown(pair, source)), Some(Ok(findings)) if findings.is_done)
+    /// The row that is playing.
+    pub fn playing(&self, pair: &Pair) -> Option<Result<(&Findings, &Row), &str>> {
+        self.row(&pair.sides[0], &pair.sides[1])
     }
 
-    /// The strip comes first. The leading number needs a survey of its own unless the pair is one of the levers.
+    /// The row that is playing comes first. The others go together, so that they share the baseline's replays.
     pub fn next_question(&self, pair: &Pair, source: &RunSource) -> Option<Question> {
-        for question in [Self::shown(pair, source), Question::pair(&pair.sides)] {
-            match self.answer(&question) {
-                Some(Ok(findings)) if findings.is_done && findings.row_of(&pair.sides).is_some() => break,
-                Some(Ok(findings)) if findings.is_done => {}
-                Some(Err(_)) => {}
-                _ => return Some(question),
-            }
+        let ([left, right], rows) = (&pair.sides, pair.rows(source));
+        if self.find(left, right).is_none() {
+            return Some(Question::changes(left, [right]));
         }
-        None
+        let mut known = [right].into_iter().chain(&rows).filter_map(|side| self.find(left, side));
+        if let Some((question, ..)) =
+            known.find(|(_, answer, _)| answer.as_ref().is_ok_and(|findings| !findings.is_done))
+        {
+            return Some(question.clone());
+        }
+        let open: Vec<&Side> = rows.iter().filter(|side| self.find(left, side).is_none()).collect();
+        let (first, all) = (*open.first()?, Question::changes(left, open));
+        // One row that fails must not take the others with it.
+        let has_failed = self.answers.iter().any(|(asked, _)| *asked == all);
+        // The fit to a trace is judged by the closest policy, so a row's verdict would depend on the others.
+        let has_trace = Subject::of(source).seed().is_none();
+        Some(if has_failed || has_trace { Question::changes(left, [first]) } else { all })
     }
 
     pub fn receive(&mut self, question: &Question, reply: Result<Findings, String>) {

@@ -46,15 +46,15 @@ impl SidesView {
     fn result_caption(&self, run: Run<'_>, results: &Results<'_>) -> Caption {
         let pair = results.pair;
         let may_answer = run.surveys.is_some_and(|surveys| !surveys.is_question_unread);
-        let title = match pair.shows_levers {
-            true => (results.findings().filter(|levers| levers.is_done && may_answer))
-                .map_or_else(|| "Which setting matters most?".to_owned(), |levers| levers.headline.clone()),
-            false => (self.answer(results).filter(|_| may_answer))
-                .unwrap_or_else(|| "Which side waits less?".to_owned()),
-        };
+        let title = self
+            .answer(results)
+            .filter(|_| may_answer)
+            .unwrap_or_else(|| "Which side waits less?".to_owned());
         let body = match run.twin {
             None => "This run is too large to play twice, so you see one side at a time.",
-            Some(_) if pair.shows_levers => "Each row changes one setting. Choose one to watch it.",
+            Some(_) if pair.rows(run.source).len() > 1 => {
+                "Both clusters get the same jobs. Choose a row to watch it."
+            }
             Some(twin) if last_arrival(twin.time().world()) != last_arrival(run.world()) => {
                 "Both clusters get the same jobs, but at different times."
             }
@@ -81,7 +81,8 @@ impl SidesView {
                 let side = capitalised(&self.sides[1].name.phrase);
                 Some(format!("{side}, these jobs wait {right} on average, not {left}."))
             }
-            Verdict::Identical | Verdict::NoClearDifference => {
+            Verdict::Identical => Some("The average wait is exactly the same on both sides.".to_owned()),
+            Verdict::NoClearDifference => {
                 Some("These runs show no clear difference in average wait.".to_owned())
             }
             _ => None,
