@@ -71,12 +71,12 @@ test('a comparison can be canceled, and its report equals the one that its comma
   const { page } = visited;
   await visited.press(/^Exact time limits: \d+ min/);
   await visited.untilText(/With exact time limits, these jobs wait \d+ min on average, not 20 min/);
-  await visited.until('all answers', (state) => state.findings.stage === 'done');
+  await visited.until('all answers', (state) => state.findings?.stage === 'done');
   await visited.act({ compare: 'copy_command' });
   await visited.untilText(/Copied a command/);
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /--seeds 0\.\.10 --policies .*limits=exact/);
   await visited.act({ side_by_side: ['fcfs', 'easy-machine'] });
-  await visited.until('the answer', (state) => /shorter in all 11 workloads/.test(state.findings.words));
+  await visited.until('the answer', (state) => /shorter in all 11 workloads/.test(state.findings?.words ?? ''));
   await visited.act('toggle_dock');
 
   // The page only hears of the first two replays, so the comparison can't finish before it is canceled.

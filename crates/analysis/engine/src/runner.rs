@@ -70,6 +70,9 @@ impl Footing {
     }
 }
 
+/// Each arm's trials, in the order of the workloads.
+pub type TrialsByArm = Vec<Vec<Trial>>;
+
 /// One of the things that are compared.
 #[derive(Clone, Copy)]
 pub enum Arm<'a> {
@@ -105,7 +108,7 @@ impl Arm<'_> {
     }
 }
 
-/// Runs each arm on its first `workloads`, and returns the trials by arm and then by workload.
+/// Runs each arm on its first `workloads`.
 ///
 /// The batch goes workload by workload, so that its beginning is enough for a preliminary answer.
 ///
@@ -116,7 +119,7 @@ pub fn run(
     workloads: usize,
     wanted: &(dyn Fn(usize) -> Wanted + Sync),
     execute: Executor<'_>,
-) -> Result<Vec<Vec<Trial>>, Error> {
+) -> Result<TrialsByArm, Error> {
     let task = |index: usize| arms[index % arms.len()].trial(index / arms.len(), wanted(index / arms.len()));
     let mut by_arm = vec![Vec::new(); arms.len()];
     for (index, trial) in execute(arms.len() * workloads, &task)?.into_iter().enumerate() {

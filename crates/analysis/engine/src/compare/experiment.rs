@@ -15,7 +15,7 @@ use crate::executor::{Executor, in_order};
 use crate::recorded::{Calibration, Verified, Waits};
 use crate::replay::Replayed;
 use crate::replicate::Replicate;
-use crate::runner::{self, Arm, Footing, Wanted};
+use crate::runner::{self, Arm, Footing, TrialsByArm, Wanted};
 use crate::trial::Trial;
 use crate::{ResolvedRun, digest, notes};
 
@@ -109,7 +109,7 @@ impl Experiment {
         wanted: &(dyn Fn(usize) -> Wanted + Sync),
         execute: Executor<'_>,
         session: &mut Session,
-    ) -> Result<(Footing, Option<Vec<Vec<Trial>>>), Error> {
+    ) -> Result<(Footing, Option<TrialsByArm>), Error> {
         let Some(history) = self.run.history(session) else {
             return Ok((Footing { allows_verdicts: true, ..Footing::default() }, None));
         };

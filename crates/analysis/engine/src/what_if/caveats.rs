@@ -44,13 +44,13 @@ impl Answer {
     /// An answer without a headline, which says what the runs covered and how far they can be trusted.
     pub(super) fn about(study: &Study, runs: [&[Trial]; 2]) -> Answer {
         let mut answer = Answer {
-            period_s: runs.map(|runs| mean(runs, |run| run.period_secs())),
+            period_s: runs.map(|runs| mean(runs, Trial::period_secs)),
             load: load(runs, |[offered, _]| offered),
             effective_load: load(runs, |[_, effective]| effective),
             down_share: runs.map(|runs| mean(runs, |run| run.value(Metric::Down))),
             price_usd: price_of(runs[0]),
             stopped_runs: runs.map(stopped),
-            never_started: runs.map(|runs| runs.iter().map(|run| run.unschedulable()).max().unwrap_or(0)),
+            never_started: runs.map(|runs| runs.iter().map(Trial::unschedulable).max().unwrap_or(0)),
             ..Answer::default()
         };
         answer.method = answer.method_of(study, runs);

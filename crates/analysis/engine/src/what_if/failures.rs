@@ -54,7 +54,7 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Trial];
     let down = (mean_of(Metric::DownTime, with) - spares).max(0.0);
     let wasted = extra(Metric::Wasted).max(0.0);
     let share = Metric::Down.text((down + wasted) / capacity);
-    let period = rounded(mean(with, |run| run.period_secs()));
+    let period = rounded(mean(with, Trial::period_secs));
     let unit =
         if failing.fleet.classes.iter().any(|class| class.node.gpus > 0) { "GPU-hour" } else { "CPU-hour" };
     let parts = [(down, "on nodes under repair"), (wasted, "in lost work and restarts")];

@@ -213,7 +213,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<S
             tried.push((interval, runs));
         } else {
             unfinished.push(interval.to_string());
-            awaits_repairs |= runs.iter().any(|run| run.awaits_repairs());
+            awaits_repairs |= runs.iter().any(Trial::awaits_repairs);
         }
     }
     let best = (0..tried.len())

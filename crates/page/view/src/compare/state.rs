@@ -18,6 +18,7 @@ use super::{CompareView, Finished, Menu, MenuItem, Reply, Results, Stage, comman
 
 /// A side effect for the app to perform.
 #[derive(Debug)]
+#[allow(clippy::large_enum_variant, reason = "an effect is performed at once, and never stored")]
 pub enum Effect {
     /// Start a new worker and ask it for all runs of the plan.
     Start(RunSource, Plan),

@@ -1,6 +1,6 @@
 //! The strip of Side by side: the baseline, and a row for each change that has been tried.
 
-use switchyard_controls::findings::{Findings, Row, Verdict};
+use switchyard_controls::findings::{Findings, Row, Verdict, Waits};
 use switchyard_controls::scenes::side_by_side::{Pair, Proposal, Side};
 use switchyard_drawing::{Align, Canvas, ChangeList, ChangeRow, Color};
 
@@ -105,7 +105,7 @@ fn measured(
     value: &dyn Fn(f64) -> (f64, String),
 ) -> ChangeRow {
     let waits = &row.workloads[workload];
-    let changes = || row.workloads.iter().skip(findings.is_sliced.into()).filter_map(|waits| waits.change());
+    let changes = || row.workloads.iter().skip(findings.is_sliced.into()).filter_map(Waits::change);
     let range = changes().reduce(f64::min).zip(changes().reduce(f64::max)).filter(|_| waits.is_comparable);
     let fact = match row.verdict {
         Some(Verdict::NotComparable(mismatch)) => format!("No verdict, because {}.", mismatch.reason()),
