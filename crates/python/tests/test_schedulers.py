@@ -191,7 +191,9 @@ class Cached:
     ],
 )
 def test_no_callable_carries_state_to_the_next_seed(scheduler):
-    runs = switchyard.compare(generate="yard:60:1", seeds=[1, 2, 3], scheduler=scheduler).runs
+    runs = switchyard.compare(
+        generate="yard:60:1", seeds=[1, 2, 3], policy="easy", scheduler=scheduler
+    ).runs
     assert [round(wait) for wait in runs["mean_pending_s"][3:]] == [878, 79, 78]
 
 
@@ -229,7 +231,7 @@ def interrupted_cluster(presses):
             signal.raise_signal(signals.pop())
         return -job.limit_minutes
 
-    cluster = switchyard.Cluster(generate="yard:60:1", scheduler=priority)
+    cluster = switchyard.Cluster(generate="yard:60:1", policy="easy", scheduler=priority)
     previous = signal.signal(signal.SIGINT, signal.default_int_handler)
     try:
         with pytest.raises(KeyboardInterrupt):
