@@ -56,6 +56,7 @@ mod run_digest;
 mod schema;
 mod service;
 mod site;
+mod site_check;
 mod slurm_time;
 mod slurm_topology;
 mod sorting;
@@ -95,6 +96,7 @@ pub use site::{
     AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, Quota, QuotaHolder,
     QuotaScope, Quotas, ResourceCap, Site,
 };
+pub use site_check::{SiteProblem, check_site};
 pub use slurm_time::slurm_time;
 pub use slurm_topology::{PartitionTopology, Topology, TopologyRow, TopologyUnit};
 pub use sorting::{CollectTree, SharedSort, order_by};

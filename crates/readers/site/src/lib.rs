@@ -3,14 +3,12 @@
 //! `switchyard-workload` builds its trace readers on this crate and re-exports its stable names, among them
 //! [`slurm_conf`] and [`snapshot`]. Names that it doesn't re-export are internal.
 
-mod check;
 mod fleet_yaml;
 pub mod kubernetes;
 pub mod parse;
 pub mod slurm_conf;
 pub mod snapshot;
 
-pub use check::{SiteProblem, check_site};
 pub use fleet_yaml::{FleetYamlError, read_fleet_yaml};
 pub use slurm_conf::read::is_slurm_conf;
 pub use slurm_conf::topology_yaml::is_topology_yaml;

@@ -19,10 +19,9 @@ pub use error::SiteError;
 pub use fit::{Fitted, dated, fit, give_rights, qos_note, weighs_qos};
 pub use folder::{Beside, Folder, matches, read_conf, read_gres, read_topology};
 pub use picked::Role;
-use switchyard_model::{Fleet, FleetSpec, Site};
+use switchyard_model::{Fleet, FleetSpec, Site, check_site};
 use switchyard_scheduler::{PlacementRule, Policy, Preempt, SlurmSettings};
 use switchyard_settings::OF_CONF;
-use switchyard_site::check_site;
 use switchyard_site::slurm_conf::{NodeChoice, Setting, SlurmConf};
 use switchyard_workload::downtime::Downtime;
 

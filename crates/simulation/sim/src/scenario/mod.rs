@@ -14,10 +14,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{Fleet, FleetError, FleetSpec, InputTable, Price, Reliability, Service, SimTime};
+use switchyard_model::{
+    Fleet, FleetError, FleetSpec, InputTable, Price, Reliability, Service, SimTime, check_site,
+};
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Policy, Preempt};
-use switchyard_site::check_site;
 use switchyard_text::json::{self, JsonError};
 use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{

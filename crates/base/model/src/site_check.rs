@@ -3,8 +3,9 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Association, Fleet, NodeId, Partition, SimTime, Site};
 use thiserror::Error;
+
+use crate::{Association, Fleet, NodeId, Partition, SimTime, Site};
 
 /// A problem in a site file, with its location.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
