@@ -61,3 +61,8 @@ pub fn ordinal(n: u64) -> String {
     };
     format!("{n}{suffix}")
 }
+
+/// Whether the number has no fractional part.
+pub fn is_whole(number: f64) -> bool {
+    number.trunc().to_bits() == number.to_bits()
+}

@@ -54,3 +54,16 @@ pub fn wrap(text: &str, width: usize) -> Vec<String> {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     textwrap::wrap(&text, options).into_iter().filter(|line| !line.is_empty()).map(String::from).collect()
 }
+
+/// The maximum length of a text that is quoted in a message.
+const SHOWN_CHARS: usize = 60;
+
+/// `text` in one line and short enough for a message.
+pub fn shown(text: &str) -> String {
+    let mut chars = text.chars().map(|c| if c.is_control() { ' ' } else { c });
+    let mut short: String = chars.by_ref().take(SHOWN_CHARS).collect();
+    if chars.next().is_some() {
+        short.push('…');
+    }
+    short
+}

@@ -5,7 +5,8 @@ use std::io::Read;
 use std::path::Path;
 
 use switchyard_fabric::Hardware;
-use switchyard_text::{Source, invalid_note, json};
+use switchyard_json as json;
+use switchyard_text::{Source, invalid_note};
 use switchyard_workload::{Document, FileKind, Format, Opened, classify};
 
 use crate::{Error, Session};

@@ -26,7 +26,7 @@ fn read(paths: &[String], session: &Session) -> Result<Queues, Error> {
     }
     // The `queues` of a scenario, which is also what the page saves.
     if let [(_, text)] = &files[..]
-        && let Ok(queues) = switchyard_text::json::read::<Queues>(text)
+        && let Ok(queues) = switchyard_json::read::<Queues>(text)
     {
         return Ok(queues);
     }

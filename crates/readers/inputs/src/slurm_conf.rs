@@ -135,8 +135,7 @@ impl SiteImport {
 }
 
 pub fn fleet_of(file: &InputFile) -> Result<FleetSpec, Error> {
-    let fleet: FleetSpec =
-        switchyard_text::json::read(&file.text()?).map_err(|error| file.invalid(&error))?;
+    let fleet: FleetSpec = switchyard_json::read(&file.text()?).map_err(|error| file.invalid(&error))?;
     fleet.build().map_err(|error| file.invalid(&error))?;
     Ok(fleet)
 }

@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
+use switchyard_json as json;
 use switchyard_scheduler::Script;
 use switchyard_settings::{FrontEnd, RunSpec, Setting, Source, table};
-use switchyard_text::json;
 use switchyard_workload::FileKind;
 
 use crate::{Error, Session, open};

@@ -1,5 +1,6 @@
 //! Errors from reading a file, each with its location, what was expected and what was found.
 
+use switchyard_format::shown;
 use thiserror::Error;
 
 use crate::memory::describe_limit;
@@ -318,17 +319,4 @@ pub fn wrong_field(
 ) -> ReadError {
     let (file, name) = (file.to_owned(), name.to_owned());
     ReadError::Field { file, line, number: number as u64, name, expected, found: shown(found) }
-}
-
-/// The maximum length of a text that is quoted in a message.
-const SHOWN_CHARS: usize = 60;
-
-/// `text` in one line and short enough for a message.
-pub fn shown(text: &str) -> String {
-    let mut chars = text.chars().map(|c| if c.is_control() { ' ' } else { c });
-    let mut short: String = chars.by_ref().take(SHOWN_CHARS).collect();
-    if chars.next().is_some() {
-        short.push('…');
-    }
-    short
 }

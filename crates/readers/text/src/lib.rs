@@ -1,11 +1,10 @@
-//! Turns a file's bytes into text, and text into table rows or JSON values. It never opens a file.
+//! Turns a file's bytes into text, and text into table rows. It never opens a file.
 
 #![allow(missing_docs, reason = "internal; many items need no more than their names")]
 
 pub mod binary;
 pub mod error;
 mod invalid;
-pub mod json;
 pub mod memory;
 pub mod sheet;
 mod slurm_dates;
@@ -13,7 +12,7 @@ mod slurm_durations;
 mod source;
 pub mod unpack;
 
-pub use error::{ReadError, shown};
+pub use error::ReadError;
 pub use invalid::{INVALID_UTF8, InvalidLines, invalid_note};
 pub use slurm_dates::stamp;
 pub use slurm_durations::{digits, duration};

@@ -1,8 +1,10 @@
 //! Detects the format of a trace from its first lines.
 
-use crate::{Format, ReadOptions, kind, sacct, swf, table, unsupported};
-use switchyard_text::error::{Description, ReadError, shown};
+use switchyard_format::shown;
+use switchyard_text::error::{Description, ReadError};
 use switchyard_text::sheet::{Layout, Split, duration, heading, number};
+
+use crate::{Format, ReadOptions, kind, sacct, swf, table, unsupported};
 
 const NO_HEADER: Description = (
     "a table without a header",

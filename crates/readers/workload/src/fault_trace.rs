@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use switchyard_format::shown;
 use switchyard_model::{CollectTree, FailureCause, Fleet, NodeId, RecordedFault, Service, SimTime};
-
-use crate::TableError;
 use switchyard_text::Source;
 use switchyard_text::sheet::heading::{self, Unit, is_among};
 use switchyard_text::sheet::{self, Cells, Dialect, Layout, Role, Sheet, number};
-use switchyard_text::shown;
+
+use crate::TableError;
 
 const NODE: &str = "node nodeid nodename host hostname";
 const START: &str = "start starttime startdate from down downat failedat";

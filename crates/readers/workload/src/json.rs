@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use switchyard_format::shown;
 use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTime};
+use switchyard_text::error::ReadError;
+use switchyard_text::{Source, memory};
 
 use crate::batsim::{SECONDS, parse_json};
 use crate::input_rows::Keeper;
@@ -11,9 +14,6 @@ use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::workload::{Names, Row, Status, Workload, assemble_with, takes_nothing};
 use crate::write::{JSON_FORMAT, JsonFile, JsonJob};
-use switchyard_text::Source;
-use switchyard_text::error::{ReadError, shown};
-use switchyard_text::memory;
 
 /// The memory for a [`JsonJob`], in a list that grows by doubling.
 const PARSED_JOB_BYTES: u64 = 2 * size_of::<JsonJob<'_>>() as u64;

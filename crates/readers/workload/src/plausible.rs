@@ -1,11 +1,11 @@
 //! Finds times and amounts that are implausible in the unit that they were read in.
 
+use switchyard_format::is_whole;
 use switchyard_model::{Job, Oracle};
 
 use crate::Format;
 use crate::report::{Report, jobs};
 use crate::workload::Workload;
-use switchyard_text::sheet::number::is_whole;
 
 const DAY: f64 = 86_400.0;
 /// One year in seconds, which is also the time limit that stands for `UNLIMITED`.

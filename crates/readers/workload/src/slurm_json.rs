@@ -5,17 +5,17 @@
 use std::sync::Arc;
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_model::SimTime;
 use switchyard_site::parse::entries;
 use switchyard_site::parse::json::{self, at, has_member, is_json, list, text};
 use switchyard_site::{QueueListing, Skipped};
+use switchyard_text::error::ReadError;
+use switchyard_text::{Source, memory};
 
 use crate::report::{ChangeKind, Place, Report, SkipReason, Tally};
 use crate::workload::{Row, Status, Workload, assemble};
 use crate::{ReadOptions, sacct};
-use switchyard_text::Source;
-use switchyard_text::error::{ReadError, shown};
-use switchyard_text::memory;
 
 const COLUMNS: &str = "JobID JobIDRaw Cluster User Account Partition QOS Submit Eligible Start ElapsedRaw TimelimitRaw \
     AllocNodes ReqCPUS ReqTRES AllocTRES NodeList Constraints Reservation SubmitLine State";

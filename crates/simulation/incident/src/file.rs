@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
+use switchyard_json as json;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, scenario_syntax};
-use switchyard_text::json;
 
 use crate::{Action, Component, Target, rules};
 

@@ -123,8 +123,7 @@ impl Cluster {
         let action = action.into().to_string();
         let invalid = |problem: String| Error::setting(format!("invalid action {action}: {problem}"));
         let indexed = node_names::with_indexes(&action, Some(self.world.fleet())).map_err(invalid)?;
-        let command: Command =
-            switchyard_text::json::parse(&indexed).map_err(|error| invalid(error.problem))?;
+        let command: Command = switchyard_json::parse(&indexed).map_err(|error| invalid(error.problem))?;
         self.world.apply(command).map_err(|error| Error::setting(error.to_string()))
     }
 

@@ -5,9 +5,9 @@ use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::Intent;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
+use switchyard_json as json;
 use switchyard_model::{RackId, SimDuration, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World, node_names, scenario_syntax};
-use switchyard_text::json;
 use switchyard_workload::{Keep, ReadOptions, read_text};
 
 use super::activity::Activity;

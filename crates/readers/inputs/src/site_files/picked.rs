@@ -154,7 +154,7 @@ impl<'a> Picked<'a> {
         if let Some(file) = self.files.iter_mut().rfind(|file| file.can_be == Role::Site) {
             file.role = Role::Site;
             let site =
-                switchyard_text::json::read(file.text).map_err(|error| SiteError::new(&file.path, &error))?;
+                switchyard_json::read(file.text).map_err(|error| SiteError::new(&file.path, &error))?;
             read.own = Some((file.path.to_owned(), site));
         }
         for file in self.files.iter_mut().filter(|file| matches!(file.can_be, Role::Downtime(_))) {

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
+use switchyard_format::shown;
 
 use super::events::with_message;
 use super::object::{JOB_KEYS, condition, gang_of, label};
 use super::repair::is_from_cluster;
 use super::spec::namespace;
 use crate::parse::json::{at, list, text};
-use switchyard_text::shown;
 
 /// The endings of the kinds of objects that are pods or have pods.
 const WORKLOAD_KINDS: [&str; 12] = [

@@ -1,13 +1,13 @@
 //! A `KubeSchedulerConfiguration` as a [`Profile`].
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_kube::{Plugin, Profile, SHAPE_POINTS_MAX, Strategy};
 
 use super::KubernetesError;
 use super::resources::{is_accelerator, kind};
 use super::spec::scheduler_name;
 use crate::parse::json::{at, list, text};
-use switchyard_text::shown;
 
 const KIND: &str = "KubeSchedulerConfiguration";
 /// The configuration keys that are either read or irrelevant to scheduling.

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_kube::CLAIM_PREFIX;
 use switchyard_model::{CollectTree, NamedResources};
 
 use super::spec::namespace;
 use super::{Catalog, ListedPod};
 use crate::parse::json::{at, list, plain, text};
-use switchyard_text::shown;
 
 /// Where a pod's resource claim is described, by name within the pod's namespace.
 #[derive(Clone, Debug)]

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_text::stamp;
 
 use super::conditions::has_failed;
 use super::spec::namespace;
 use crate::parse::json::{list, text};
-use switchyard_text::{shown, stamp};
 
 /// A quoted message is cut to this length.
 const QUOTED_CHARS: usize = 300;

@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_kube::{DisruptionBudget, HOST_PORT_PREFIX, NAMESPACE, Node, PodSpec, Requirement, Selector};
 use switchyard_model::{CollectTree, NamedResources, SimTime};
+use switchyard_text::stamp;
 
 use super::KubernetesError;
 use super::devices::{Claim, claims_of};
@@ -15,7 +17,6 @@ use super::quotas::QuotaTraits;
 use super::resources::{allocatable, is_gpu_share, requests, unhealthy_devices};
 use super::spec::{self, equal_to, namespace, selector};
 use crate::parse::json::{at, list, text};
-use switchyard_text::{shown, stamp};
 
 /// Labels and annotations that ask a scheduler to start a group of pods together.
 const GANG_KEYS: [&str; 8] = [

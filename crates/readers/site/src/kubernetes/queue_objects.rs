@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
+use switchyard_format::shown;
 use switchyard_queues::{Kind, Queues};
 
 use super::configuration::find_configuration;
@@ -11,7 +12,6 @@ use super::repair::repair;
 use super::{KubernetesError, yaml};
 use crate::parse::entries;
 use crate::parse::json::{at, is_json, list, text};
-use switchyard_text::shown;
 
 /// The schedulers with queues. If the files suggest several equally, the last one is chosen.
 pub(super) const SCHEDULERS: [Kind; 3] = [Kind::Kai, Kind::Volcano, Kind::Kueue];

@@ -2,13 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_kube::{Amounts, Operator, Requirement, quantity};
 
 use super::ListedPod;
 use super::diagnosis::{Storage, StorageRequest};
 use super::spec::selector;
 use crate::parse::json::{at, list, plain, text};
-use switchyard_text::shown;
 
 /// Marks a pod template whose `activeDeadlineSeconds` was copied from its job, so that the real pods have none.
 pub(super) const INHERITS_DEADLINE: &str = "inheritsDeadline";

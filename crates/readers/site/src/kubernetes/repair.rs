@@ -6,11 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 use switchyard_model::{CollectTree, SimTime};
 use switchyard_queues::{Kind, QueueScheduler, Queues};
 
 use crate::parse::json::{at, list, text};
-use switchyard_text::shown;
 
 /// Each unreadable object takes another pass over all of them, so at most this many are tolerated.
 const UNREADABLE_MAX: usize = 100;

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_kube::{Amounts, CLAIM_PREFIX, Node, quantity};
 use switchyard_model::{CollectTree, JobSpec, NamedResources, NodeClass};
 
 use super::KubernetesError;
 use crate::parse::json::{at, list, plain};
-use switchyard_text::shown;
 
 #[derive(Clone, Default)]
 pub(super) struct Quantities {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_kube::{DisruptionBudget, Labels, Node, PodSpec, Profile, Selector};
 use switchyard_model::{CollectTree, NamedResources, SharedSort, SimTime};
 use switchyard_queues::kai::DRA_LABEL;
@@ -16,7 +17,6 @@ use super::{
     Assembly, Catalog, Caveat, DEFAULT_SCHEDULER, Diagnosis, Inventory, KubernetesError, ListedNode,
     ListedPod, QueueState, Quota,
 };
-use switchyard_text::shown;
 
 /// The one resource that `Amounts::gpus` counts here. All other accelerators keep their own names.
 const GPU: &str = "nvidia.com/gpu";

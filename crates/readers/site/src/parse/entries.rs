@@ -204,7 +204,7 @@ impl Cutter<'_> {
             let line = cut
                 .iter()
                 .fold(line, |line, &(first, last)| if first < line { line + last - first } else { line });
-            let problem = switchyard_text::json::JsonError::new(&text, &error).problem;
+            let problem = switchyard_json::JsonError::new(&text, &error).problem;
             self.error((line, column), format!("{problem}; export or copy the file again"))
         })
     }

@@ -1,8 +1,7 @@
 //! Reads YAML, and reports errors in one line with their position.
 
 use serde::de::DeserializeOwned;
-
-use switchyard_text::shown;
+use switchyard_format::shown;
 
 /// What is wrong in a text, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]

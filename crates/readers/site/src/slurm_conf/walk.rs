@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use switchyard_format::shown;
+
 use super::Spot;
 use super::error::SlurmConfError;
 use super::lines::lines;
 use super::pairs::pairs;
-use switchyard_text::shown;
 
 /// The maximum nesting depth of includes.
 const DEPTH_MAX: usize = 16;

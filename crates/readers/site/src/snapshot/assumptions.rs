@@ -57,8 +57,9 @@
 //! - **Reservations:** Daily and weekly ones repeat for two weeks. A job tries the first magnetic reservation that
 //!   admits it before other nodes.
 
+use switchyard_format::shown;
+
 use super::gaps::{Affects, GapKind, Gaps};
-use switchyard_text::shown;
 
 const EXAMPLES: usize = 3;
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use switchyard_format::shown;
 use switchyard_model::Site;
 
 use super::input::{Input, Kind};
@@ -14,7 +15,6 @@ use super::request::{CPUS, GPUS};
 use super::site::{self, SeenPartition};
 use super::values;
 use crate::parse::first_of;
-use switchyard_text::shown;
 
 /// The maximum number of a limit's holders that are named.
 const NAMED: usize = 3;

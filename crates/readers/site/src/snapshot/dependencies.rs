@@ -165,7 +165,7 @@ pub(super) fn resolve(
         for mut condition in conditions {
             let (word, target) = condition.text;
             if condition.failed {
-                notes.failed.insert(entry.id, switchyard_text::shown(&format!("{word}:{target}")));
+                notes.failed.insert(entry.id, switchyard_format::shown(&format!("{word}:{target}")));
             } else if let (DependencyKind::AfterNotOk, [first, _, ..]) = (condition.kind, condition.jobs) {
                 notes.any_failure.extend(queue.entries[*first].array.map(|task| (entry.id, task.array)));
             }

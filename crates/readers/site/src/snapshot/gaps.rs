@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use switchyard_format::shown;
 use switchyard_model::{CollectTree, Fleet, JobId, NodeId, Site};
 
 use super::ClusterSnapshot;
 use super::queue::Queue;
 use crate::parse::first_of;
-use switchyard_text::shown;
 
 /// A reason to distrust the forecast for some jobs.
 #[derive(Clone, Debug, PartialEq, Eq)]

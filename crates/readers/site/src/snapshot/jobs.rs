@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use switchyard_format::shown;
 use switchyard_model::{JobId, JobSpec, Partition, PerMille, Placement, Shape, SimDuration, Site};
 
 use super::assumptions::Assumptions;
@@ -19,7 +20,6 @@ use super::running::UNACCOUNTED;
 use super::values::{DAY, UNLIMITED, YEAR};
 use super::waiting::{Choice, Offers, Pools};
 use super::{Result, cautions};
-use switchyard_text::shown;
 
 /// The seconds that an overdue job keeps running. Slurm looks for jobs past their limit every 30 s, and then waits `KillWait`.
 const OVERDUE: u64 = 60;

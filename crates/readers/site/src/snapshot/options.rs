@@ -206,7 +206,8 @@ pub(super) fn name_unmodeled(
     for (record, affects) in of_partitions.chain([(&input.settings, Affects::All)]) {
         for key in ["MaxCPUsPerNode", "MaxCPUsPerSocket", "OverTimeLimit"] {
             if record.has(key) && record.get(key) != "0" && !is_neutral(key, record.get(key)) {
-                assumptions.unmodeled(affects, &format!("{key}={}", switchyard_text::shown(record.get(key))));
+                assumptions
+                    .unmodeled(affects, &format!("{key}={}", switchyard_format::shown(record.get(key))));
             }
         }
         // SUSPEND requires GANG, so naming both would add nothing.

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use switchyard_format::counted;
+use switchyard_format::{counted, shown};
 use switchyard_model::{JobSpec, Partition};
 
 use super::access::PartitionAccess;
@@ -15,7 +15,6 @@ use super::record::Record;
 use super::request::{CPUS, MEMORY};
 use super::values;
 use super::waiting::Choice;
-use switchyard_text::shown;
 
 /// What a job's pending reason says about Slurm's checks of the partition's limits.
 #[derive(Clone, Copy, PartialEq, Eq)]

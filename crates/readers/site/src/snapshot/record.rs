@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use switchyard_format::shown;
+
 use super::{Result, SnapshotError, values};
-use switchyard_text::shown;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Record {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use switchyard_format::shown;
 use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SharedSort, SimDuration, Site};
 
 use super::Result;
@@ -14,7 +15,6 @@ use super::nodes::Nodes;
 use super::queue::{Queue, Row, State};
 use super::record::Record;
 use super::values::{self, DAY, UNLIMITED, YEAR, narrow};
-use switchyard_text::shown;
 
 /// How far ahead a recurring reservation is repeated.
 const REPEATED: u64 = 14 * DAY;

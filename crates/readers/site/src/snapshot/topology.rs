@@ -13,6 +13,7 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_format::shown;
 use switchyard_model::{CollectTree, Fleet, Topology};
 
 use super::SnapshotOptions;
@@ -24,7 +25,6 @@ use super::nodes::Node;
 use super::record::Record;
 use super::site::SeenPartition;
 use crate::slurm_conf::{DEFAULT_TOPOLOGY, NodeChoice, SlurmConf, TopologyConf, memberships};
-use switchyard_text::shown;
 
 /// The output of one `scontrol show topology`.
 pub(super) struct Printed {

@@ -200,7 +200,7 @@ impl Hosts {
 }
 
 fn malformed(list: &str, record: &Record) -> SnapshotError {
-    let found = switchyard_text::shown(list);
+    let found = switchyard_format::shown(list);
     record.error(&format!(
         "expected a list of nodes like n[01-04], found \"{found}\"; if it is truncated, widen its column"
     ))

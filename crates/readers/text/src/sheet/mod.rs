@@ -60,11 +60,12 @@ pub use notes::Notes;
 pub use other_rows::moment;
 pub use rows::is_no_data;
 
-use crate::error::{ReadError, shown, wrong_field};
+use crate::error::{ReadError, wrong_field};
 use crate::memory;
 use crate::source::Source;
 use notation::Notation;
 use rows::Rows;
+use switchyard_format::shown;
 
 /// The number of rows sampled before the first is returned.
 const SAMPLE_ROWS: usize = 1_000;

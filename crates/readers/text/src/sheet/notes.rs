@@ -1,8 +1,6 @@
 //! Notes on how a file was read, each reported once with its count and first line.
 
-use switchyard_format::counted;
-
-use crate::error::shown;
+use switchyard_format::{counted, shown};
 
 pub(super) const MISSING_VALUE: &str = "placeholder for a missing value; read as an empty cell";
 pub(super) const NO_DATE: &str = "a time of day without a date; all times are assumed to be on the same day";

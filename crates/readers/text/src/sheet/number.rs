@@ -1,5 +1,7 @@
 //! Numbers with decimal commas, thousands separators, exponents and units of memory.
 
+use switchyard_format::is_whole;
+
 use super::heading::is_among;
 
 /// The text's value with a decimal point, and with a decimal comma.
@@ -29,11 +31,6 @@ pub fn whole(text: &str, separator: u8) -> Option<u64> {
 #[inline]
 pub fn is_digits(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_digit())
-}
-
-/// Whether the number has no fractional part.
-pub fn is_whole(number: f64) -> bool {
-    number.trunc().to_bits() == number.to_bits()
 }
 
 /// Digits with a decimal point that can't separate thousands.

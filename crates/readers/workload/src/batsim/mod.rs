@@ -10,15 +10,17 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::{Map, Value};
+use switchyard_format::shown;
+use switchyard_json as json;
 use switchyard_model::{JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
-use switchyard_text::{Source, json, memory};
+use switchyard_text::error::ReadError;
+use switchyard_text::{Source, memory};
 
 use self::profiles::Profiles;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::unsupported;
 use crate::workload::{Row, Status, Workload, assemble, number_above_all};
-use switchyard_text::error::{ReadError, shown};
 
 /// The members of a job that the reader uses.
 const MEMBERS: [&str; 5] = ["id", "subtime", "walltime", "res", "profile"];

@@ -1,10 +1,10 @@
 //! Turns samples into a curve that repeats after a whole number of days.
 
+use switchyard_format::shown;
 use switchyard_model::SimDuration;
 
 use super::header::{Header, is_date};
 use super::{DAY, HOUR, MINUTE, SECOND, Sample, length, regular_step};
-use switchyard_text::shown;
 
 const MAX_POINTS: usize = 100_000;
 const MAX_DAYS: u64 = 1_000;

@@ -1,11 +1,11 @@
 //! Finds the header of a demand file, and its column of times.
 
+use switchyard_format::shown;
 use switchyard_model::{Service, SharedSort, SimTime, duration};
-
-use super::{MINUTE, amount, names};
 use switchyard_text::sheet::heading::{self, Unit, is_among, key};
 use switchyard_text::sheet::{Cells, Layout, Split, TITLE_LINES_MAX, date, number};
-use switchyard_text::shown;
+
+use super::{MINUTE, amount, names};
 
 /// The names of columns of times, best first.
 const TIME_NAMES: [&str; 4] = [

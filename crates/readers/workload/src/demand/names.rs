@@ -2,10 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_format::shown;
 use switchyard_model::CollectTree;
-
 use switchyard_text::sheet::heading::{is_among, key};
-use switchyard_text::shown;
 
 const DEMAND: &str =
     "request requests req reqs rps qps rpm queries invocations calls hits replicas traffic demand";

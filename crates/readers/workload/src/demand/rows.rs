@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use switchyard_format::shown;
 use switchyard_model::SharedSort;
+use switchyard_text::Source;
+use switchyard_text::sheet::heading::{is_among, key};
+use switchyard_text::sheet::{self, Cells, Dialect, Layout, Role, Sheet, Split, number};
 
 use super::header::{self, Header};
 use super::{DAY, HOUR, MINUTE, SECOND, amount, names, regular_step};
 use crate::TableError;
-use switchyard_text::Source;
-use switchyard_text::sheet::heading::{is_among, key};
-use switchyard_text::sheet::{self, Cells, Dialect, Layout, Role, Sheet, Split, number};
-use switchyard_text::shown;
 
 const MAX_CELLS: usize = 50_000_000;
 /// With more combinations of labels, the texts describe single rows and not series.

@@ -1,16 +1,16 @@
 //! `cluster_job_log` of the Philly traces: a JSON list of jobs, each with its attempts and the GPUs that they used.
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_model::{Resources, Shape, SimDuration, SimTime};
 use switchyard_site::parse::entries;
 use switchyard_site::parse::json::{has_member, is_json, list, text};
-use switchyard_text::stamp;
+use switchyard_text::error::ReadError;
+use switchyard_text::{Source, stamp};
 
 use super::{Entry, Jobs, Outcome};
 use crate::report::{ChangeKind, SkipReason};
 use crate::workload::Status;
-use switchyard_text::Source;
-use switchyard_text::error::{ReadError, shown};
 
 pub(super) fn recognizes(head: &str) -> bool {
     is_json(head) && ["jobid", "attempts", "submitted_time"].iter().all(|name| has_member(head, name))

@@ -4,8 +4,8 @@ use std::fmt;
 
 use serde::Deserializer as _;
 use serde::de::{IgnoredAny, MapAccess, Visitor};
+use switchyard_json::plain_json;
 use switchyard_site::parse::json::has_member;
-use switchyard_text::json::plain_json;
 
 use super::FileKind;
 use crate::{Format, unsupported};

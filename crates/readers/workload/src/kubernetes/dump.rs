@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_kube::{Node, Operator, Requirement};
 use switchyard_model::{JobId, NamedResources, Names, Outcome, SharedSort, SimDuration, SimTime};
 use switchyard_queues::Queues;
@@ -13,12 +14,11 @@ use switchyard_site::kubernetes::{
     yaml,
 };
 use switchyard_site::parse::entries;
-use switchyard_text::shown;
+use switchyard_text::Source;
 
 use super::trace::Group;
 use super::{DumpSummary, PodJob, PodTrace};
 use crate::ReadError;
-use switchyard_text::Source;
 
 /// The prefix of the notes that are shown next to the results of a comparison.
 pub(super) const NOT_MODELED: &str = "not modeled: ";

@@ -4,12 +4,13 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use csv::StringRecord;
+use switchyard_format::shown;
 use switchyard_text::InvalidLines;
-
-use crate::report::Unmodelled;
-use switchyard_text::error::{ReadError, shown, wrong_field};
+use switchyard_text::error::{ReadError, wrong_field};
 use switchyard_text::sheet::heading::key;
 use switchyard_text::sheet::{Layout, Split, cells, number};
+
+use crate::report::Unmodelled;
 
 /// An open table, at the row after its header.
 pub(super) struct Table {

@@ -30,26 +30,25 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{
-    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobSpec, SharedSort, SimDuration, SimTime,
-};
-use switchyard_site::parse::constraints;
-
-use crate::ReadOptions;
-use crate::input_rows::{Keep, Keeper};
-use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
-use crate::workload::{Names, Row, UNTIL_EXPORT, Workload, assemble_with, number_above_all};
-use switchyard_text::Source;
-use switchyard_text::error::{ReadError, shown};
-use switchyard_text::memory;
-use switchyard_text::sheet::Notes;
-
 use columns::{Column, Columns};
 use keys::{ArrayKey, Key, Keys};
 use records::Records;
 use row::{Attempt, Fault, FoundJob, Meaning, Remarks, interpret, quirks};
 use steps::Steps;
+use switchyard_format::shown;
+use switchyard_model::{
+    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobSpec, SharedSort, SimDuration, SimTime,
+};
+use switchyard_site::parse::constraints;
+use switchyard_text::error::ReadError;
+use switchyard_text::sheet::Notes;
+use switchyard_text::{Source, memory};
 use vocabulary::Vocabulary;
+
+use crate::ReadOptions;
+use crate::input_rows::{Keep, Keeper};
+use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
+use crate::workload::{Names, Row, UNTIL_EXPORT, Workload, assemble_with, number_above_all};
 
 pub(crate) use columns::{is_from_other_scheduler, names_a_job, recognises, resembles};
 pub(crate) use row::status_of;

@@ -18,12 +18,11 @@
 use switchyard_model::{Dependency, Shape, SimDuration, SimTime};
 use switchyard_site::parse::constraints;
 
-use crate::report::{ChangeKind, Quirk, SkipReason};
-use crate::workload::{Status, UNTIL_EXPORT};
-
 use super::columns::{Column, Columns};
 use super::fields::Fields;
 use super::{submit_line, values};
+use crate::report::{ChangeKind, Quirk, SkipReason};
+use crate::workload::{Status, UNTIL_EXPORT};
 
 /// The state of a job that has ended, in a dump without states.
 const ENDED: &str = "(ended)";
@@ -316,7 +315,7 @@ fn skipped_for_state(state: &str) -> Option<(SkipReason, Option<String>)> {
             Some((SkipReason::NotEnded, None))
         }
         "REVOKED" => Some((SkipReason::Revoked, None)),
-        _ => Some((SkipReason::UnknownState, Some(switchyard_text::shown(state)))),
+        _ => Some((SkipReason::UnknownState, Some(switchyard_format::shown(state)))),
     }
 }
 

@@ -1,14 +1,15 @@
 //! Which column of a table means what.
 
+use switchyard_format::shown;
 use switchyard_model::{Profile, ProfileError, SharedSort};
+use switchyard_text::error::ReadError;
+use switchyard_text::sheet::heading::{self, Unit};
+use switchyard_text::sheet::{Dialect, Layout, Role, date, number};
 
 use super::names::{self, Fit, MEANINGS, Meaning, has_all, meaning_of};
 use super::scope::{AMOUNTS, Scope};
 use super::textbook::Textbook;
 use super::{pbs, slurm, values};
-use switchyard_text::error::{ReadError, shown};
-use switchyard_text::sheet::heading::{self, Unit};
-use switchyard_text::sheet::{Dialect, Layout, Role, date, number};
 
 const SIMULATOR: &str = "submit=dt id=job_id runtime=wall_time limit_minutes=wall_limit tasks=n_tasks user=user account=account partition=partition";
 

@@ -70,21 +70,20 @@ mod values;
 
 use std::collections::BTreeMap;
 
+use columns::Columns;
+use job::{JobReader, TableRow};
+use names::Meaning;
+use switchyard_format::shown;
 use switchyard_model::{Profile, ProfileError};
+use switchyard_text::error::ReadError;
+use switchyard_text::sheet::{Cells, Layout, Sheet, Split};
+use switchyard_text::{Source, memory};
 
 use crate::input_rows::Keeper;
 use crate::plausible::{Oddity, Quantity};
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
 use crate::workload::{Names, Row, Workload, assemble_with, number_above_all};
 use crate::{ReadOptions, plausible};
-use switchyard_text::Source;
-use switchyard_text::error::{ReadError, shown};
-use switchyard_text::memory;
-use switchyard_text::sheet::{Cells, Layout, Sheet, Split};
-
-use columns::Columns;
-use job::{JobReader, TableRow};
-use names::Meaning;
 
 pub(crate) use names::{is_outcome, is_standard, recognises, resembles};
 

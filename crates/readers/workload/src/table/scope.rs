@@ -1,11 +1,13 @@
 //! Whether a column of CPUs, GPUs or memory counts them for each node or for the whole job.
 
+use switchyard_format::shown;
+use switchyard_text::error::ReadError;
+use switchyard_text::sheet::Dialect;
+use switchyard_text::sheet::heading::{self, is_among};
+
 use super::columns::Columns;
 use super::names::{Fit, Meaning, meaning_of};
 use super::{slurm, values};
-use switchyard_text::error::{ReadError, shown};
-use switchyard_text::sheet::Dialect;
-use switchyard_text::sheet::heading::{self, is_among};
 
 pub(super) const AMOUNTS: [Meaning; 3] = [Meaning::Cpus, Meaning::Gpus, Meaning::MemoryMib];
 /// Columns that only a scheduler's own records have. Schedulers record totals.

@@ -1,12 +1,13 @@
 //! What has to hold for whatever a parser makes of any bytes. Shared with the targets in `fuzz/`, which are guided by coverage.
 #![allow(dead_code)] // each target there uses one of them
 
+use switchyard_json::plain_json;
 use switchyard_model::{FleetSpec, Resources, Service, SimTime};
 use switchyard_site::kubernetes::read_scheduler_configuration;
 use switchyard_site::read_fleet_yaml;
 use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
 use switchyard_site::snapshot::ClusterSnapshot;
-use switchyard_text::{Source, json::plain_json, text_of};
+use switchyard_text::{Source, text_of};
 use switchyard_workload::demand::Demand;
 use switchyard_workload::downtime::Downtime;
 use switchyard_workload::kubernetes::Dump;

@@ -14,12 +14,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_fabric::{Hardware, Profiles};
+use switchyard_json::{self as json, JsonError};
 use switchyard_model::{
     Fleet, FleetError, FleetSpec, InputTable, Price, Reliability, Service, SimTime, check_site,
 };
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Policy, Preempt};
-use switchyard_text::json::{self, JsonError};
 use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{
     Report, Workload, fit_terms, fleet_for, guess_fleet, pack_on_fewest_nodes, scale_to,

@@ -5,8 +5,8 @@
 //! the functions here translate between the two.
 
 use serde::de::DeserializeOwned;
+use switchyard_json::{self as json, JsonError};
 use switchyard_model::{Fleet, FleetSpec, NodeId};
-use switchyard_text::json::{self, JsonError};
 use switchyard_workload::Recipe;
 
 use super::host_scan::{HostScan, Refusal, Spelling};

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use switchyard_format::shown;
 use switchyard_model::CollectTree;
 
 use crate::kubernetes::groups::Groups;
 use crate::kubernetes::{Caveat, Inventory, ListedPod};
-use switchyard_text::shown;
 
 /// The priority classes that every cluster has.
 const BUILT_IN_PRIORITIES: [&str; 2] = ["system-cluster-critical", "system-node-critical"];

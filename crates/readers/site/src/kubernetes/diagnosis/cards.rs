@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_model::NamedResources;
 
 use crate::kubernetes::quotas::amount;
 use crate::kubernetes::{ListedNode, ListedPod};
 use crate::parse::json::{at, list};
-use switchyard_text::shown;
 
 /// The vGPU resources of Volcano and HAMi, each with the annotation in which its device plugin lists a node's cards.
 const REGISTERS: [(&str, &str); 2] = [

@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_model::SimTime;
+use switchyard_text::stamp;
 
 use crate::kubernetes::events::EventLog;
 use crate::kubernetes::quotas::amount;
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, ListedPod};
 use crate::parse::json::{at, list, text};
-use switchyard_text::{shown, stamp};
 
 /// A namespace and a name.
 type Key = (String, String);

@@ -22,6 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_format::shown;
 use switchyard_kube::{Effect, Toleration};
 use switchyard_model::{CollectTree, SharedSort};
 
@@ -30,7 +31,6 @@ use super::groups::Groups;
 use super::quotas::Quota;
 use super::{Assembly, Caveat, DEFAULT_SCHEDULER, Inventory, ListedNode, ListedPod};
 use crate::parse::first_of;
-use switchyard_text::shown;
 
 pub(super) use admission::check_admission;
 pub(super) use claims::{Storage, StorageRequest, VolumeClaim};

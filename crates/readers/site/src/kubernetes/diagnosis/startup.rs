@@ -1,12 +1,12 @@
 //! Why a pod that has a node isn't running.
 
 use serde_json::Value;
+use switchyard_format::shown;
 
 use super::warnings;
 use crate::kubernetes::ListedPod;
 use crate::kubernetes::events::{EventLog, with_message};
 use crate::parse::json::{at, list, text};
-use switchyard_text::shown;
 
 /// The reasons of a container that is only waiting its turn.
 const ROUTINE: [&str; 2] = ["ContainerCreating", "PodInitializing"];

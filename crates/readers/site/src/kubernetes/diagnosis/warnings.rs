@@ -1,9 +1,10 @@
 //! Quotes what the cluster itself reports about a pod, its owner or a node. Any reason counts, even one that we don't know.
 
+use switchyard_format::shown;
+
 use super::autoscaling;
 use crate::kubernetes::ListedPod;
 use crate::kubernetes::events::{Event, EventLog, Origin, quotation};
-use switchyard_text::shown;
 
 /// How many other causes of the same failure are quoted after the first.
 const MORE_CAUSES: usize = 4;

@@ -38,16 +38,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_kube::{DisruptionBudget, Selector};
 use switchyard_model::SimTime;
 
 use super::configuration::{find_configuration, has_profile};
-use super::diagnosis;
 use super::groups::{Group, Groups};
 use super::inventory::Inventory;
 use super::object::{Object, last_condition};
-use super::{Assembly, ClusterState, KubernetesError, ListedNode, ListedPod};
-use switchyard_text::shown;
+use super::{Assembly, ClusterState, KubernetesError, ListedNode, ListedPod, diagnosis};
 
 pub use history::{History, PastJob, PastPod, PastQueues};
 

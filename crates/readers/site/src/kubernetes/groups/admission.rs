@@ -1,6 +1,7 @@
 //! What Kueue checks before and after quota: holds, the state of the queue, the namespace, and admission checks.
 
 use serde_json::Value;
+use switchyard_format::shown;
 
 use super::workloads::holds;
 use super::{Builder, Group, owner_name};
@@ -10,7 +11,6 @@ use crate::kubernetes::object::condition;
 use crate::kubernetes::repair::{fault, flavors_of, is_from_cluster, is_placeholder};
 use crate::kubernetes::spec::selector;
 use crate::parse::json::{at, list, plain, text};
-use switchyard_text::shown;
 
 const GATE: &str = "kueue.x-k8s.io/admission-gated-by";
 

@@ -9,10 +9,10 @@
 //! ancestors and flavors. A job that preempts others is also told about unknown settings of running jobs.
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_queues::Kind;
 
 use crate::parse::json::{at, text};
-use switchyard_text::shown;
 
 /// Settings with a common purpose.
 #[derive(Clone, Copy, Debug)]

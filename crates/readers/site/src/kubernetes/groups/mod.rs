@@ -23,15 +23,16 @@ mod workloads;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 use switchyard_model::{CollectTree, JobId, SharedSort, SimTime};
 use switchyard_queues::{Job, Kind, QueueError, Queues};
+use switchyard_text::stamp;
 
 use super::queue_objects::{Provenance, QueueObjects, SCHEDULERS, scheduler_of};
 use super::quotas::QuotaRule;
 use super::spec::namespace;
 use super::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, text};
-use switchyard_text::{shown, stamp};
 
 pub(super) use history::JobName;
 

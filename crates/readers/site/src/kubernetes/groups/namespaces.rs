@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 use switchyard_kube::{NODE_NAME, Requirement, quantity};
 
 use super::manifests::template_pod;
@@ -11,7 +12,6 @@ use crate::kubernetes::repair::is_from_cluster;
 use crate::kubernetes::spec::{equal_to, namespace, toleration};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, plain, text};
-use switchyard_text::shown;
 
 const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
 

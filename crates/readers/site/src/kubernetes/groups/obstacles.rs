@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 use switchyard_model::CollectTree;
 use switchyard_queues::Kind;
 
@@ -12,7 +13,6 @@ use crate::kubernetes::object::KUEUE_PREFIX;
 use crate::kubernetes::repair::{fault, has_hierarchy, is_from_cluster, is_placeholder};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{list, text};
-use switchyard_text::shown;
 
 /// The object's job, if it has one.
 type Built = Result<Option<Group>, KubernetesError>;

@@ -4,8 +4,10 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 use switchyard_model::{CollectTree, SharedSort};
 use switchyard_queues::{Kind, kai, volcano};
+use switchyard_text::stamp;
 
 use super::{Builder, Group, Key, count, in_field, manifests, owner_name, subgroups};
 use crate::kubernetes::object::label;
@@ -13,7 +15,6 @@ use crate::kubernetes::repair::is_from_cluster;
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, text};
-use switchyard_text::{shown, stamp};
 
 /// The priority of a KAI job without a priority class.
 const KAI_DEFAULT_PRIORITY: i32 = 50;

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_model::SimTime;
 use switchyard_queues::Kind;
+use switchyard_text::stamp;
 
 use super::workloads::holds;
 use super::{Group, Key, owner_name};
@@ -13,7 +15,6 @@ use crate::kubernetes::ListedPod;
 use crate::kubernetes::events::{Event, quotation};
 use crate::kubernetes::object::label;
 use crate::parse::json::{at, list, text};
-use switchyard_text::{shown, stamp};
 
 /// The last time that the scheduler evicted a job.
 #[derive(Clone, Debug, Serialize, Deserialize)]

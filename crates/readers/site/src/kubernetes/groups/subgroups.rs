@@ -5,13 +5,13 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 use switchyard_model::{CollectTree, SharedSort};
 use switchyard_queues::Kind;
 
 use super::manifests::set;
 use crate::kubernetes::Caveat;
 use crate::parse::json::{at, list, plain};
-use switchyard_text::shown;
 
 /// A PodGroup or a Volcano Job without subgroups. `pods` is how many it has.
 pub(super) fn flatten<'a>(

@@ -4,15 +4,16 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
+use switchyard_format::shown;
 use switchyard_model::{SharedSort, SimTime};
 use switchyard_queues::{Admission, kueue};
+use switchyard_text::stamp;
 
 use super::topology::assigned_domains;
 use super::{Builder, Group, Key, count, owner_name, priority};
 use crate::kubernetes::object::{condition, label};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, text};
-use switchyard_text::{shown, stamp};
 
 const QUEUE_LABEL: &str = "kueue.x-k8s.io/queue-name";
 

@@ -2,11 +2,12 @@
 
 use std::borrow::Cow;
 
+use switchyard_format::shown;
 use switchyard_model::calendar;
+use switchyard_text::sheet::{date, duration, number};
+use switchyard_text::stamp;
 
 use crate::snapshot::values::{self, DAY};
-use switchyard_text::sheet::{date, duration, number};
-use switchyard_text::{shown, stamp};
 
 const WHOLE: &str = "a whole number like 1200";
 const DURATION: &str = "a duration like 1-02:03:04";

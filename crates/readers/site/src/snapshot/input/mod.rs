@@ -139,7 +139,7 @@ impl Input {
                 Ok(())
             });
             read.map_err(|error| SnapshotError(error.to_string()))?;
-            match reported.map(|failure| switchyard_text::shown(&failure)) {
+            match reported.map(|failure| switchyard_format::shown(&failure)) {
                 Some(failure) if count == 1 => {
                     return refuse(&format!(
                         "contains only the Slurm error \"{failure}\"; run the command again"

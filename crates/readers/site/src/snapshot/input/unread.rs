@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_format::shown;
 use switchyard_model::CollectTree;
 
 use super::{Input, Kind, paste};
@@ -10,7 +11,6 @@ use crate::snapshot::gaps::Affects;
 use crate::snapshot::queue::{self, State};
 use crate::snapshot::record::Record;
 use crate::snapshot::values;
-use switchyard_text::shown;
 
 fn words(line: &str) -> impl Iterator<Item = &str> + Clone {
     line.split([' ', '|', '│', ',', ';', '"', '>', '`']).filter(|word| word.contains(char::is_alphanumeric))

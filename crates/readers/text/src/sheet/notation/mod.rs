@@ -3,6 +3,8 @@
 mod rewrite;
 mod units;
 
+use switchyard_format::is_whole;
+
 use super::date::{self, Order};
 use super::evidence::{Days, SERIALS, Seen, Thousands};
 use super::heading::{self, Unit};
@@ -233,6 +235,6 @@ fn is_iso(text: &str) -> bool {
 /// The possible values of a number. For a count, whole readings rule out fractional ones.
 fn readings(text: &str, role: Role) -> [Option<f64>; 2] {
     let readings = number::readings(text);
-    let whole = readings.map(|reading| reading.filter(|number| number::is_whole(*number)));
+    let whole = readings.map(|reading| reading.filter(|number| is_whole(*number)));
     if role == Role::Count && whole != [None; 2] { whole } else { readings }
 }

@@ -1,5 +1,7 @@
 //! Normalizes cells using the detected notation of their columns.
 
+use switchyard_format::is_whole;
+
 use super::units::UNIX_TIMES;
 use super::{Column, Dialect, Notation, Role, is_iso, readings};
 use crate::sheet::date::{self, Date};
@@ -292,7 +294,7 @@ fn id(text: &str, is_slurm: bool, has_decimal_commas: bool) -> Option<String> {
     }
     let [point, comma] = number::readings(text);
     let number = if has_decimal_commas && !is_slurm { comma.or(point) } else { point.or(comma) }?;
-    if number::is_whole(number) && number < 9e15 {
+    if is_whole(number) && number < 9e15 {
         return Some(number.to_string());
     }
     (is_slurm && point.is_none()).then(|| number.to_string())

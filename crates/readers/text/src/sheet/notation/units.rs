@@ -1,7 +1,8 @@
 //! Finds the unit of durations whose header names none.
 
+use switchyard_format::{is_whole, shown};
+
 use super::{Column, Dialect, Notation, Role};
-use crate::error::shown;
 use crate::sheet::duration::{self, DAY};
 use crate::sheet::evidence::Days;
 use crate::sheet::heading::{self, Unit};
@@ -165,7 +166,7 @@ impl Notation {
         let is_open = |column: &Column| column.role.is_duration() && column.unit == Unit::None;
         let is_round = |column: &Column| {
             numbers(sample, column).next().is_some()
-                && numbers(sample, column).all(|number| number::is_whole(number / parts))
+                && numbers(sample, column).all(|number| is_whole(number / parts))
         };
         // Exactly one year is a common way to say that there is no limit.
         let is_too_long = |column: &Column| {

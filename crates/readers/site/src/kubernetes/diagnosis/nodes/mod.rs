@@ -6,6 +6,7 @@ mod rollout;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use switchyard_format::shown;
 use switchyard_kube::{
     CLAIM_PREFIX, Effect, HOST_PORT_PREFIX, NODE_NAME, Node, Operator, Requirement, Selector,
 };
@@ -17,7 +18,6 @@ use crate::kubernetes::quotas::shown_amount;
 use crate::kubernetes::resources::is_accelerator;
 use crate::kubernetes::{Caveat, ListedNode, ListedPod};
 use crate::parse::first_of;
-use switchyard_text::shown;
 
 /// How many problems, nodes or values are named.
 const NAMED: usize = 3;

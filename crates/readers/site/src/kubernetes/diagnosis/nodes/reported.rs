@@ -1,11 +1,12 @@
 //! Finds the warning that best explains why the nodes that a pod needs have no room for it.
 
+use switchyard_format::shown;
+
 use super::{Candidate, Problem, problems_of, requests, resource_name};
 use crate::kubernetes::ListedPod;
 use crate::kubernetes::diagnosis::{autoscaling, warnings};
 use crate::kubernetes::events::EventLog;
 use crate::kubernetes::resources::is_accelerator;
-use switchyard_text::shown;
 
 /// Parts of the names of the pods that make a node's GPUs available.
 const DEVICE_SOFTWARE: [&str; 5] =

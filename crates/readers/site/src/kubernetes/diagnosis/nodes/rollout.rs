@@ -1,8 +1,9 @@
 //! Recognizes a rolling update that has no room for its extra pod.
 
+use switchyard_format::shown;
+
 use super::{Candidate, Problem, problems_of, requests};
 use crate::kubernetes::ListedPod;
-use switchyard_text::shown;
 
 /// Names the older pod of the same Deployment whose place a new pod needs.
 pub(super) fn stuck_rollout(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<String> {

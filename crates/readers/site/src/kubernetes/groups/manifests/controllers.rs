@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 use switchyard_queues::Kind;
 
 use super::super::workloads::holds;
@@ -14,7 +15,6 @@ use crate::kubernetes::object::{gang_of, label};
 use crate::kubernetes::queue_objects::{SCHEDULERS, scheduler_of};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod, spec};
 use crate::parse::json::{at, list, text};
-use switchyard_text::shown;
 
 /// Stands in for a scheduling gate on the pods of a suspended job, which don't exist yet.
 pub const SUSPENDED: &str = "spec.suspend";

@@ -1,6 +1,7 @@
 //! Which jobs Kueue manages, and the Workload that it creates for each.
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 
 use super::super::{Groups, count, in_field, priority};
 use super::{KUEUE_QUEUE, Manifest, Operator, PodSet, annotation, given, metadata, only_label};
@@ -9,7 +10,6 @@ use crate::kubernetes::repair::is_from_cluster;
 use crate::kubernetes::spec::{NAMESPACE_NAME, namespace, selector};
 use crate::kubernetes::{Caveat, KubernetesError};
 use crate::parse::json::{at, list, text};
-use switchyard_text::shown;
 
 const PRIORITY_LABEL: &str = "kueue.x-k8s.io/priority-class";
 

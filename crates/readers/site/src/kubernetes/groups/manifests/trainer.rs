@@ -8,6 +8,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
+use switchyard_format::shown;
 
 use super::super::{Key, in_field};
 use super::kinds::number;
@@ -15,7 +16,6 @@ use super::{Manifest, VOLCANO_QUEUE, annotation, merge, metadata, only_label, se
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, KubernetesError};
 use crate::parse::json::{at, list, text};
-use switchyard_text::shown;
 
 const RUNTIMES: &str = "clustertrainingruntimes,trainingruntimes";
 /// The name of the job that trains, and of its container.

@@ -1,14 +1,15 @@
 //! Turns the rows of a table into records, and says what is wrong with those that can't be read.
 
+use switchyard_format::shown;
+use switchyard_text::sheet::cells::{Split, is_total, unwrapped};
+use switchyard_text::sheet::number;
+
 use super::{Column, Header, is_ruler, words};
 use crate::snapshot::Result;
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::input::text::IGNORED;
 use crate::snapshot::input::{Input, Kind, cells, paste};
 use crate::snapshot::record::Record;
-use switchyard_text::sheet::cells::{Split, is_total, unwrapped};
-use switchyard_text::sheet::number;
-use switchyard_text::shown;
 
 impl Header {
     pub(in crate::snapshot::input) fn add_row(

@@ -1,12 +1,12 @@
 //! Reads the JSON that people write, and puts the errors of `serde_json` in their terms: the key instead of a Rust type.
 
+#![allow(missing_docs, reason = "internal; many items need no more than their names")]
+
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::{Deserializer, Value};
 use serde_path_to_error::Segment;
+use switchyard_format::{is_whole, shown};
 use thiserror::Error;
-
-use crate::sheet::number::is_whole;
-use crate::shown;
 
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("line {line}, column {column}: {problem}")]
