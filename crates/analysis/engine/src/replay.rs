@@ -7,7 +7,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, SimTime};
+use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, SimTime, memory};
 use switchyard_queues::Queues;
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::metrics::{Goodput, ResourceTime, Serving, UsageLedger};
@@ -15,7 +15,6 @@ use switchyard_scheduler::{
     Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, StepwiseReplay, Stopped,
 };
 use switchyard_site::kubernetes::KubernetesError;
-use switchyard_text::memory;
 use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{PodJob, PodTrace};
 

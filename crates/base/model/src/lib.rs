@@ -41,6 +41,7 @@ mod input_table;
 mod job;
 mod job_options;
 mod local_clock;
+pub mod memory;
 mod named;
 mod names;
 mod placement;

@@ -4,12 +4,12 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use switchyard_fabric::HardwareError;
+use switchyard_model::memory::OutOfMemory;
 use switchyard_model::{FleetError, ReliabilityError};
 use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
 use switchyard_settings::{Setting, table};
 use switchyard_site::FleetYamlError;
 use switchyard_site::slurm_conf::SlurmConfError;
-use switchyard_text::memory::OutOfMemory;
 use switchyard_workload::generate::TooManyJobs;
 use switchyard_workload::{InflateError, LimitModelError, ReadError, TransformError};
 

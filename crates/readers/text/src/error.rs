@@ -3,7 +3,7 @@
 use switchyard_format::shown;
 use thiserror::Error;
 
-use crate::memory::describe_limit;
+use crate::admit::describe_limit;
 
 /// What a file is, and what to do with it.
 pub type Description = (&'static str, &'static str);

@@ -2,16 +2,17 @@
 
 #![allow(missing_docs, reason = "internal; many items need no more than their names")]
 
+mod admit;
 pub mod binary;
 pub mod error;
 mod invalid;
-pub mod memory;
 pub mod sheet;
 mod slurm_dates;
 mod slurm_durations;
 mod source;
 pub mod unpack;
 
+pub use admit::{admit, admit_document, admit_one};
 pub use error::ReadError;
 pub use invalid::{INVALID_UTF8, InvalidLines, invalid_note};
 pub use slurm_dates::stamp;

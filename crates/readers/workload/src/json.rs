@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_format::shown;
 use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTime};
 use switchyard_text::error::ReadError;
-use switchyard_text::{Source, memory};
+use switchyard_text::{Source, admit_document};
 
 use crate::batsim::{SECONDS, parse_json};
 use crate::input_rows::Keeper;
@@ -20,7 +20,7 @@ const PARSED_JOB_BYTES: u64 = 2 * size_of::<JsonJob<'_>>() as u64;
 
 pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workload, ReadError> {
     let (file, text) = (source.file().to_owned(), source.whole()?);
-    memory::admit_document(&file, &text, "\"submit_s\"", PARSED_JOB_BYTES)?;
+    admit_document(&file, &text, "\"submit_s\"", PARSED_JOB_BYTES)?;
     let document: JsonFile = parse_json(&file, &text)?;
     if document.format != JSON_FORMAT {
         return Err(wrong(&file, "format", JSON_FORMAT, &document.format));

@@ -11,7 +11,7 @@ use switchyard_site::parse::entries;
 use switchyard_site::parse::json::{self, at, has_member, is_json, list, text};
 use switchyard_site::{QueueListing, Skipped};
 use switchyard_text::error::ReadError;
-use switchyard_text::{Source, memory};
+use switchyard_text::{Source, admit_one};
 
 use crate::report::{ChangeKind, Place, Report, SkipReason, Tally};
 use crate::workload::{Row, Status, Workload, assemble};
@@ -44,7 +44,7 @@ pub(crate) fn read(
     let mut admitted = Ok(());
     entries::each(&file, source.reader(), &mut |entry, line| {
         if admitted.is_ok() {
-            admitted = memory::admit_one(&file, line, lines.len() + queue.rows());
+            admitted = admit_one(&file, line, lines.len() + queue.rows());
         }
         if admitted.is_err() {
             return Ok(());

@@ -19,12 +19,12 @@ pub use live::{LiveRun, conditions_of, start_with};
 pub use policy::check_config_is_used;
 use switchyard_inputs::site_files::add_downtime;
 use switchyard_inputs::{Error, Session, StopCheck};
+use switchyard_model::memory;
 use switchyard_model::{Fleet, FleetSpec, Reliability, Site};
 use switchyard_scheduler::Policy;
 use switchyard_settings::{Defaults, Group, OF_CONF, RunSpec, Variant, table};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_site::slurm_conf::SlurmConf;
-use switchyard_text::memory;
 use switchyard_workload::{Recipe, Workload};
 
 use crate::cluster::Cluster;

@@ -1,9 +1,9 @@
 //! Collects rows of any width as CSV, within a limit on its size.
 
-use switchyard_text::memory::has_room;
+use switchyard_model::memory::has_room;
+use switchyard_text::unpack::{FREE_BYTES, RATIO_MAX};
 
 use super::Problem;
-use switchyard_text::unpack::{FREE_BYTES, RATIO_MAX};
 
 /// Excel's maximum number of columns.
 const COLUMNS_MAX: usize = 16_384;

@@ -53,6 +53,8 @@ mod year;
 
 use std::collections::VecDeque;
 
+use crate::admit_one;
+
 pub use cells::{Cells, Split, unguarded, unwrapped};
 pub use layout::{Layout, TITLE_LINES_MAX};
 pub use notation::{Dialect, Role};
@@ -61,7 +63,6 @@ pub use other_rows::moment;
 pub use rows::is_no_data;
 
 use crate::error::{ReadError, wrong_field};
-use crate::memory;
 use crate::source::Source;
 use notation::Notation;
 use rows::Rows;
@@ -123,7 +124,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
             self.notation.has_seen_all = true;
             return Ok(false);
         }
-        memory::admit_one(&self.file, row.line, self.ahead.len())?;
+        admit_one(&self.file, row.line, self.ahead.len())?;
         if row.len() == self.layout.names.len() {
             self.notation.learn(&row);
         }

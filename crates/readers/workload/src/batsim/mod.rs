@@ -14,7 +14,7 @@ use switchyard_format::shown;
 use switchyard_json as json;
 use switchyard_model::{JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
 use switchyard_text::error::ReadError;
-use switchyard_text::{Source, memory};
+use switchyard_text::{Source, admit_document};
 
 use self::profiles::Profiles;
 use crate::limits::LEAST_LIMIT;
@@ -31,7 +31,7 @@ const PARSED_JOB_BYTES: u64 = 2_000;
 pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workload, ReadError> {
     let (file, text) = (source.file().to_owned(), source.whole()?);
     let file = &*file;
-    memory::admit_document(file, &text, "\"subtime\"", PARSED_JOB_BYTES)?;
+    admit_document(file, &text, "\"subtime\"", PARSED_JOB_BYTES)?;
     let document: Value = parse_json(file, &text)?;
     if ["profiles", "nb_res"].iter().all(|member| document.get(member).is_none()) {
         return Err(ReadError::other_kind(file, unsupported::OTHER_JSON));

@@ -16,10 +16,8 @@ mod yard;
 use std::fmt;
 use std::str::FromStr;
 
-use switchyard_model::FleetSpec;
+use switchyard_model::{FleetSpec, memory};
 use thiserror::Error;
-
-use switchyard_text::memory;
 
 pub use k8s_lab::{K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, K8sJob, k8s_jobs, k8s_lab};
 pub use level::Level;

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use switchyard_model::{Job, SimDuration};
+use switchyard_model::{Job, SimDuration, memory};
 use thiserror::Error;
 
 use super::seed_lab::{Limit, lab_jobs};
@@ -12,7 +12,6 @@ use super::{
     SEED_LAB_GAP_SECS, TooManyJobs, UnknownGenerator, k8s_lab, lublin, seed_lab, yard,
 };
 use crate::workload::{Recorded, Workload};
-use switchyard_text::memory;
 
 /// Which workload to generate. It is written and read as `NAME:JOBS:SEED` or `NAME:JOBS:SEED:PACE`: `seed-lab:4000:0:11.25`,
 /// `poisson:1000000:1:95%`.

@@ -6,15 +6,13 @@ mod philly;
 use std::sync::Arc;
 
 use switchyard_model::{JobId, JobOptions, JobSpec, Shape, SimDuration, SimTime};
+use switchyard_text::sheet::Notes;
+use switchyard_text::{ReadError, Source, admit_one};
 
 use crate::ReadOptions;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::workload::{Names, Row, Status, Workload, assemble, number_above_all, takes_nothing};
-use switchyard_text::ReadError;
-use switchyard_text::Source;
-use switchyard_text::memory;
-use switchyard_text::sheet::Notes;
 
 /// Whether a text that begins like this is one of the Philly or Alibaba traces.
 pub(crate) fn recognizes(head: &str) -> bool {
@@ -84,7 +82,7 @@ impl Jobs<'_> {
             Ok(Err(reason)) => self.report.skip(reason, line),
             Ok(Ok(entry)) if takes_nothing(&entry.shape) => self.report.skip(SkipReason::NoProcessors, line),
             Ok(Ok(entry)) => {
-                memory::admit_one(self.file, line, self.rows.len())?;
+                admit_one(self.file, line, self.rows.len())?;
                 self.push(line, &entry);
             }
         }

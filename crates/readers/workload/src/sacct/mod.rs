@@ -42,7 +42,7 @@ use switchyard_model::{
 use switchyard_site::parse::constraints;
 use switchyard_text::error::ReadError;
 use switchyard_text::sheet::Notes;
-use switchyard_text::{Source, memory};
+use switchyard_text::{Source, admit};
 use vocabulary::Vocabulary;
 
 use crate::ReadOptions;
@@ -227,7 +227,7 @@ impl<'c> Dump<'c> {
         if job.tasks > TASKS_MAX {
             return Err(ReadError::TooManyTasks { file: file.to_owned(), line, limit: TASKS_MAX });
         }
-        memory::admit(file, line, self.tasks..self.tasks + job.tasks, self.found.len() as u64)?;
+        admit(file, line, self.tasks..self.tasks + job.tasks, self.found.len() as u64)?;
         self.tasks += job.tasks;
         let mut row = row(&job, line, &mut self.names);
         if let Some(command) = row::topology_command(&fields, columns) {

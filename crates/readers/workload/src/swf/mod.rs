@@ -18,20 +18,18 @@ pub(crate) mod write;
 
 use std::sync::Arc;
 
+use header::{Header, Numbered};
 use switchyard_model::{
     JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SharedSort, SimDuration, SimTime,
 };
+use switchyard_text::error::{ReadError, wrong_field};
+use switchyard_text::sheet::{Notes, is_no_data};
+use switchyard_text::{Source, admit_one};
 
 use crate::ReadOptions;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::workload::{Names, Row, Status, SwfFields, SwfRest, Workload, assemble};
-use switchyard_text::Source;
-use switchyard_text::error::{ReadError, wrong_field};
-use switchyard_text::memory;
-use switchyard_text::sheet::{Notes, is_no_data};
-
-use header::{Header, Numbered};
 
 pub(crate) use saved::layout;
 
@@ -164,7 +162,7 @@ impl Reader {
         let Some(mut row) = values.row(&self.header, &mut self.names, report)? else {
             return Ok(());
         };
-        memory::admit_one(file, line, self.rows.len())?;
+        admit_one(file, line, self.rows.len())?;
         if let Some(queue) = queue {
             Arc::make_mut(&mut row.spec).terms.partition = Some(self.names.get(queue));
         }

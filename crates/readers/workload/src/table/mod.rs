@@ -77,7 +77,7 @@ use switchyard_format::shown;
 use switchyard_model::{Profile, ProfileError};
 use switchyard_text::error::ReadError;
 use switchyard_text::sheet::{Cells, Layout, Sheet, Split};
-use switchyard_text::{Source, memory};
+use switchyard_text::{Source, admit_one};
 
 use crate::input_rows::Keeper;
 use crate::plausible::{Oddity, Quantity};
@@ -221,7 +221,7 @@ impl Table {
                 report.skipped.add_many(reason, 1, Place::Line(line), row.culprit(reason));
             }
             Ok((job, has_number)) => {
-                memory::admit_one(file, line, self.rows.len())?;
+                admit_one(file, line, self.rows.len())?;
                 if columns.has(Meaning::Profile) {
                     self.profiles.extend(row.profile()?.map(|profile| (line, profile)));
                 }

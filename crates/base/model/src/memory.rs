@@ -2,19 +2,16 @@
 //!
 //! They notice a limit on the address space (`ulimit -v`), but not one that the kernel enforces by killing the process.
 
-use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use thiserror::Error;
-
-use crate::error::ReadError;
 
 /// The maximum number of jobs in one file. More wouldn't fit in a typical computer's memory.
 pub const JOBS_MAX: u64 = 10_000_000;
 /// Roughly what one job occupies, in bytes.
 pub const JOB_BYTES: u64 = 400;
 /// What sorting, summarizing and writing add for each job.
-const FINISH_BYTES: u64 = 200;
+pub const FINISH_BYTES: u64 = 200;
 /// What reading takes for each job, in all.
 pub const READ_BYTES: u64 = JOB_BYTES + FINISH_BYTES;
 /// What a replay adds for each job.
@@ -22,7 +19,7 @@ pub const REPLAY_BYTES: u64 = 800;
 /// The bytes that a replay adds for each job if the policy schedules single pods.
 pub const POD_REPLAY_BYTES: u64 = 3_000;
 /// Readers check once in this many jobs, and smaller workloads aren't checked at all.
-const STEP: u64 = 1 << 14;
+pub const STEP: u64 = 1 << 14;
 /// The memory headroom, which is enough to reach the next check and to report the error.
 const SPARE_BYTES: u64 = 64 << 20;
 
@@ -55,44 +52,6 @@ pub fn shortfall(jobs: u64, bytes_each: u64, other_bytes: u64) -> Option<u64> {
         (low, high) = if fit(middle) { (middle, high) } else { (low, middle) };
     }
     Some(low)
-}
-
-/// Checks that a reader that has `jobs` can add one.
-pub fn admit_one(file: &str, line: u64, jobs: usize) -> Result<(), ReadError> {
-    let jobs = jobs as u64;
-    admit(file, line, jobs..jobs + 1, jobs)
-}
-
-/// Checks that a reader can add the jobs with these indices. Only `built` jobs are in memory so far.
-pub fn admit(file: &str, line: u64, jobs: Range<u64>, built: u64) -> Result<(), ReadError> {
-    let needed = || jobs.end * FINISH_BYTES + jobs.end.saturating_sub(built) * JOB_BYTES;
-    let limit = if jobs.end > JOBS_MAX {
-        JOBS_MAX
-    } else if jobs.start / STEP < jobs.end / STEP && !has_room(needed()) {
-        shortfall(jobs.end, READ_BYTES, 0).unwrap_or(0).max(jobs.start)
-    } else {
-        return Ok(());
-    };
-    Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit })
-}
-
-/// Checks that a JSON document can be parsed. Each job has this key, and takes `bytes_each` until the document is dropped.
-pub fn admit_document(file: &str, text: &str, key: &str, bytes_each: u64) -> Result<(), ReadError> {
-    let jobs = text.matches(key).count() as u64;
-    let Some(limit) = shortfall(jobs, bytes_each + READ_BYTES, 0) else { return Ok(()) };
-    let end = text.match_indices(key).nth(limit as usize).map_or(0, |(at, _)| at);
-    let line = 1 + text[..end].matches('\n').count() as u64;
-    Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit })
-}
-
-/// Why a file is limited to `limit` jobs, as a clause of its error.
-pub fn describe_limit(limit: &u64) -> String {
-    let (read, replay) = (size(JOBS_MAX * READ_BYTES), size(JOBS_MAX * (READ_BYTES + REPLAY_BYTES)));
-    let needs = format!("needs about {read} of memory to read and {replay} to replay");
-    match *limit {
-        JOBS_MAX => format!("the limit for a trace, which {needs}"),
-        _ => format!("which is all that the available memory holds (the limit of {JOBS_MAX} jobs {needs})"),
-    }
 }
 
 /// Formats a size, such as `350 MB` or `1.4 GB`.
