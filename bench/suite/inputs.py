@@ -17,7 +17,7 @@ OPENB = ["openb_pod_list_default.csv", "openb_node_list_gpu_node.csv"]
 EXAMPLES = [
     ("switchyard-sim", "measure"),
     ("switchyard-sim", "snapshots"),
-    ("switchyard-workload", "parse_speed"),
+    ("switchyard-traces", "parse_speed"),
     ("switchyard-classroom", "hand_ins"),
 ]
 

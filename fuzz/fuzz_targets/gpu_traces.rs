@@ -1,7 +1,7 @@
 //! Any bytes as public GPU traces. It is the `csv` target with seeds of its own.
 #![no_main]
 
-#[path = "../../crates/readers/workload/tests/fuzz/rules.rs"]
+#[path = "../../crates/readers/traces/tests/fuzz/rules.rs"]
 mod rules;
 
 use switchyard_workload::Format;

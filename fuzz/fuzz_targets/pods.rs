@@ -1,7 +1,7 @@
 //! Fuzzes the pod table parser.
 #![no_main]
 
-#[path = "../../crates/readers/workload/tests/fuzz/rules.rs"]
+#[path = "../../crates/readers/traces/tests/fuzz/rules.rs"]
 mod rules;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| rules::pods(bytes));

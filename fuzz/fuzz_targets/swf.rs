@@ -1,7 +1,7 @@
 //! Fuzzes the Standard Workload Format parser.
 #![no_main]
 
-#[path = "../../crates/readers/workload/tests/fuzz/rules.rs"]
+#[path = "../../crates/readers/traces/tests/fuzz/rules.rs"]
 mod rules;
 
 use switchyard_workload::Format;

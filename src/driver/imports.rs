@@ -15,9 +15,9 @@ use switchyard_engine::sizes::FIRST_SEED;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::{LateStart, World as SimWorld};
+use switchyard_traces::demand::Demand;
 use switchyard_view::export::Export;
 use switchyard_view::import::FileList;
-use switchyard_workload::demand::Demand;
 
 use super::Simulation;
 use super::new_run::{self, Start};

@@ -13,8 +13,8 @@ use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_scheduler::{Conditions, Policy, ReplayOptions, StepwiseReplay, replay};
 use switchyard_test_data::{trace_bytes, traces_folder};
+use switchyard_traces::{ReadOptions, read};
 use switchyard_workload::generate::yard;
-use switchyard_workload::{ReadOptions, read};
 
 const KTH: &str = "KTH-SP2-1996-2.1-cln.swf";
 

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use switchyard_classroom::{
     Assignment, COLUMNS, Checker, Class, DISCLAIMER, Gradebook, HandIn, MOST_BYTES, Row, Rubric,
 };
-use switchyard_workload::{FileKind, Opened, classify};
+use switchyard_traces::{FileKind, Opened, classify};
 
 use crate::exit::Exit;
 use crate::failure::Failure;

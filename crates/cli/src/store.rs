@@ -3,7 +3,8 @@
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
 use switchyard_engine::fleet;
-use switchyard_workload::{Workload, WriteFormat, write};
+use switchyard_traces::{WriteFormat, write};
+use switchyard_workload::Workload;
 
 use crate::failure::Failure;
 use crate::options::formats::{OutputArgs, RewriteArgs};

@@ -65,7 +65,7 @@ impl Simulation {
             ));
         }
         let mut session = options.session;
-        session.keep(switchyard_workload::Keep::Ids);
+        session.keep(switchyard_traces::Keep::Ids);
         let mut request = RunRequest { policies, replicates, slowdown, ..RunRequest::new(spec, input) };
         let mut files = Files::open(&request.input, &mut session)?;
         files.choose_policy(&mut request, &mut session)?;

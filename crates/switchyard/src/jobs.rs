@@ -5,7 +5,7 @@ use serde_json::Value;
 use switchyard_engine::RunRequest;
 use switchyard_engine::resolve::SingleRun;
 use switchyard_settings::FrontEnd;
-use switchyard_workload::{Keep, WriteFormat, write};
+use switchyard_traces::{Keep, WriteFormat, write};
 
 use crate::options::Options;
 use crate::origin::Origin;

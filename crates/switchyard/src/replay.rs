@@ -44,7 +44,7 @@ impl Simulation {
         let (input, slowdown) = (options.input()?, options.slowdown()?);
         let spec = options.spec(FrontEnd::Replay)?;
         let mut session = options.session;
-        session.keep(switchyard_workload::Keep::Ids);
+        session.keep(switchyard_traces::Keep::Ids);
         let mut single =
             SingleRun::open(RunRequest::new(spec, input), &|policy| self.customize(policy), &mut session)?;
         notes::before_replay(&single, &mut session);

@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
-use switchyard_workload::csv_row;
+use switchyard_traces::csv_row;
 
 use crate::{Error, ErrorKind};
 

@@ -1,8 +1,9 @@
 //! Digests that identify the inputs of an experiment.
 
 use switchyard_model::RunDigest;
-use switchyard_workload::kubernetes::PodTrace;
-use switchyard_workload::{Workload, WriteFormat, write};
+use switchyard_traces::kubernetes::PodTrace;
+use switchyard_traces::{WriteFormat, write};
+use switchyard_workload::Workload;
 
 /// The digest of a workload's jobs.
 pub fn of_jobs(workload: &Workload) -> String {

@@ -8,7 +8,8 @@ use switchyard_inputs::{Error, Session, open, refuse};
 use switchyard_model::{FleetSpec, Shape};
 pub use switchyard_settings::job_changes::AMPLE_MEMORY_MIB;
 use switchyard_site::read_fleet_yaml;
-use switchyard_workload::{FileKind, Workload, classify, guess_fleet};
+use switchyard_traces::{FileKind, classify};
+use switchyard_workload::{Workload, guess_fleet};
 
 /// The name of the page's built-in cluster.
 pub const YARD: &str = "yard";

@@ -6,7 +6,8 @@ use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{Fleet, SimTime};
 use switchyard_sim::{Environment, LateStart, Scenario, World};
-use switchyard_workload::{Keep, Workload, read_text};
+use switchyard_traces::{Keep, read_text};
+use switchyard_workload::Workload;
 
 use crate::prepared::{Prepared, with_legacy_environment};
 use crate::run_source::{JobSource, RunSource};
@@ -144,7 +145,7 @@ impl RunSource {
 pub(crate) fn jobs_file(trace: &Workload) -> Result<String, Error> {
     // Generated jobs start shortly after time 0. Without `from_zero`, reading the file would shift them to 0.
     let starts_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
-    switchyard_workload::jobs_json(trace, starts_late).map_err(invalid)
+    switchyard_traces::jobs_json(trace, starts_late).map_err(invalid)
 }
 
 fn invalid(problem: impl std::fmt::Display) -> Error {

@@ -5,7 +5,7 @@
 use switchyard_model::{Fleet, Job, SimTime};
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Counted, Fragmentation, Metrics, MetricsOptions, SizeOf, Window};
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 
 use crate::pods::{PodSchedule, PodSpan, as_jobs, next_tick};
 

@@ -9,7 +9,8 @@ use switchyard_model::{
     CollectTree, Dependency, Job, JobId, JobSpec, Names, Oracle, Outcome, Shape, SharedSort,
 };
 use switchyard_sim::{Command, ListedJob, Scenario, WorkloadSource, World};
-use switchyard_workload::{Keep, Workload, read_text};
+use switchyard_traces::{Keep, read_text};
+use switchyard_workload::Workload;
 
 use crate::loaded::jobs_file;
 

@@ -11,7 +11,8 @@ use switchyard_model::{FleetSpec, InputTable, Job, SharedSort, SimDuration, SimT
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_site::snapshot::SnapshotOptions;
-use switchyard_workload::{Document, FileKind, Format, Opened, ReadError, Report, Workload};
+use switchyard_traces::{Document, FileKind, Opened, ReadError};
+use switchyard_workload::{Format, Report, Workload};
 
 use crate::replicate::Replicate;
 use crate::run_source::{BrowserClock, RunSource};

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::World;
-use switchyard_workload::{Keep, Opened, Workload};
+use switchyard_traces::{Keep, Opened};
+use switchyard_workload::Workload;
 
 use crate::prepared::Prepared;
 use crate::run_source::{JobSource, RunSource};

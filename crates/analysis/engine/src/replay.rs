@@ -15,8 +15,8 @@ use switchyard_scheduler::{
     Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, StepwiseReplay, Stopped,
 };
 use switchyard_site::kubernetes::KubernetesError;
+use switchyard_traces::kubernetes::{PodJob, PodTrace};
 use switchyard_workload::Workload;
-use switchyard_workload::kubernetes::{PodJob, PodTrace};
 
 pub use self::caveats::{caveat, ignores_reservations, reservations_caveat};
 use crate::attempts;

@@ -11,7 +11,8 @@ use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Intervention, Scenario, WorkloadSource};
-use switchyard_workload::{Report, Workload, drop_assumed_cpus};
+use switchyard_traces::drop_assumed_cpus;
+use switchyard_workload::{Report, Workload};
 
 use crate::cluster_builder::Planned;
 use crate::import::FleetChoice;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::Service;
-use switchyard_workload::demand::Demand;
+use switchyard_traces::demand::Demand;
 
 use crate::run_source::RunSource;
 

@@ -14,9 +14,8 @@ use switchyard_site::kubernetes::refusal_of_printed;
 use switchyard_site::slurm_conf::{NodeChoice, TopologyConf};
 use switchyard_site::snapshot::{ClusterSnapshot, SnapshotOptions};
 use switchyard_text::{invalid_note, text_of};
-use switchyard_workload::{
-    Document, FileKind, Keep, ReadError, ReadOptions, SkipReason, Workload, read_text,
-};
+use switchyard_traces::{Document, FileKind, Keep, ReadError, ReadOptions, read_text};
+use switchyard_workload::{SkipReason, Workload};
 
 use super::backtest::JobLog;
 use super::evidence::Evidence;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_site::snapshot::SnapshotOptions;
-use switchyard_workload::Document;
+use switchyard_traces::Document;
 
 use super::ChangeKind::{Cancel, Drain, Hold, Limit, Move, Policy, Resume};
 use super::*;

@@ -9,7 +9,7 @@ use switchyard_engine::trial::Trial;
 use switchyard_format::seconds;
 use switchyard_model::{Names, SharedSort, SimTime};
 use switchyard_scheduler::Run;
-use switchyard_workload::csv_row;
+use switchyard_traces::csv_row;
 
 const STARTS_HEADER: &str = "job_id,submit,start,end,nodes";
 

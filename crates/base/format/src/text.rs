@@ -67,3 +67,6 @@ pub fn shown(text: &str) -> String {
     }
     short
 }
+
+/// The note about lines with invalid UTF-8. An earlier program may have made the replacement, so the advice covers both.
+pub const INVALID_UTF8: &str = "invalid UTF-8 was replaced with \u{fffd}; save the original as UTF-8";

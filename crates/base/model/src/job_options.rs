@@ -3,7 +3,7 @@
 //! # Adding a job option
 //!
 //! Add a field to [`JobOptions`], and the compiler asks for its key in `crates/base/model/src/constraints/stored.rs`. Read it
-//! from traces in `crates/readers/workload/src/` or `crates/readers/site/src/snapshot/options.rs`, and apply it in
+//! from traces in `crates/readers/traces/src/` or `crates/readers/site/src/snapshot/options.rs`, and apply it in
 //! `crates/scheduling/scheduler/src/cluster/options.rs`. To let scenarios list it too, add it to
 //! `crates/simulation/sim/src/scenario/job.rs`. Describe it in `docs/reference/sites.md`.
 

@@ -108,7 +108,7 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
         return Ok(Exit::Ok);
     };
     let mut session = crate::session::new();
-    session.keep(switchyard_workload::Keep::Ids);
+    session.keep(switchyard_traces::Keep::Ids);
     let mut single = SingleRun::open(
         RunRequest::new(args.settings.spec_for(args.input.scenario.as_deref())?, args.input.clone()),
         &Ok,

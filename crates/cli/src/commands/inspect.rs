@@ -13,9 +13,10 @@ use switchyard_model::{FleetSpec, PodNode, PodRecord};
 use switchyard_site::read_fleet_yaml;
 use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
 use switchyard_site::snapshot::Part;
-use switchyard_workload::downtime::Downtime;
-use switchyard_workload::openb::{self, TableReport};
-use switchyard_workload::{FileKind, Keep, Opened, Profile, Report, Workload};
+use switchyard_traces::downtime::Downtime;
+use switchyard_traces::openb::{self, TableReport};
+use switchyard_traces::{FileKind, Keep, Opened};
+use switchyard_workload::{Profile, Report, Workload};
 
 use crate::exit::Exit;
 use crate::failure::Failure;

@@ -2,7 +2,8 @@
 
 use std::path::PathBuf;
 
-use switchyard_workload::{FileKind, Format};
+use switchyard_traces::FileKind;
+use switchyard_workload::Format;
 
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};

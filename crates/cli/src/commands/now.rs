@@ -159,7 +159,7 @@ fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {
     let session = session::new();
     let files = match &args.files[..] {
         [] if args.example => {
-            vec![switchyard_workload::Document::new(builtin::SNAPSHOT.name, builtin::SNAPSHOT.text.into())]
+            vec![switchyard_traces::Document::new(builtin::SNAPSHOT.name, builtin::SNAPSHOT.text.into())]
         }
         [] => snapshot::files_at(&[PathBuf::from("-")], &session)?,
         paths => snapshot::files_at(paths, &session)?,

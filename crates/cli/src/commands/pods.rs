@@ -7,7 +7,7 @@ use clap::ValueEnum;
 use switchyard_inputs::load;
 use switchyard_model::{PodNode, PodRecord};
 use switchyard_scheduler::{PodOptions, PodPolicy, PodRun, Ties, TypicalPods, run_pods};
-use switchyard_workload::{inflate, openb, shuffled};
+use switchyard_traces::{inflate, openb, shuffled};
 
 use crate::exit::Exit;
 use crate::failure::Failure;

@@ -11,7 +11,7 @@ use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{Policy, ReplayError, Waiting};
 use switchyard_settings::duration;
 use switchyard_sim::{Op, Scenario, ScenarioError, WorkloadSource, World};
-use switchyard_workload::FileKind;
+use switchyard_traces::FileKind;
 
 use crate::exit::Exit;
 use crate::failure::Failure;

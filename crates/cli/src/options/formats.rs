@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use switchyard_inputs::options::SelectionArgs;
-use switchyard_workload::WriteFormat;
+use switchyard_traces::WriteFormat;
 
 use crate::failure::{Failure, refuse};
 use crate::options::settings::{ForRewrite, SettingArgs};

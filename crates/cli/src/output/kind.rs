@@ -71,7 +71,7 @@ impl Kind {
             Kind::FailingScenario => Scenario::from_json(text)
                 .is_ok_and(|scenario| path.file_stem().is_some_and(|stem| *stem == *scenario.name)),
             Kind::Gradebook => switchyard_classroom::is_gradebook(text),
-            Kind::Jobs => switchyard_workload::is_written(text),
+            Kind::Jobs => switchyard_traces::is_written(text),
             Kind::ManPage => text.lines().any(|line| line.starts_with(".TH switchyard")),
             Kind::Picture => picture::is_written(text),
             Kind::Placements => text.lines().next() == Some(placements::HEADER),

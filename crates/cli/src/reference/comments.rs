@@ -64,7 +64,7 @@ fn no_page_links_to_a_rust_file() {
 /// The reader's table is private, so this takes the two strings of each row from its source.
 #[test]
 fn column_names() {
-    let source = text_of("crates/readers/workload/src/table/names.rs");
+    let source = text_of("crates/readers/traces/src/table/names.rs");
     let (rows, _) = source.split_once("const MEANINGS").unwrap().1.split_once("\n];").unwrap();
     let rows = rows.split("(Meaning::").skip(1).map(|row| {
         [1, 3].map(|index| {

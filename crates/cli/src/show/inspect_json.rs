@@ -5,7 +5,7 @@ use std::fmt::Debug;
 use serde_json::{Map, Value, json};
 use switchyard_model::FleetSpec;
 use switchyard_site::slurm_conf::SlurmConf;
-use switchyard_workload::openb::TableReport;
+use switchyard_traces::openb::TableReport;
 use switchyard_workload::{Entry, Format, Groups, Place, Profile, Report, Spread, Unmodelled, Workload};
 
 use crate::commands::inspect::Found;

@@ -4,7 +4,7 @@ use switchyard_engine::fleet::AMPLE_MEMORY_MIB;
 use switchyard_format::counted;
 use switchyard_model::{FleetSpec, NamedResources, PodNode, PodRecord, SimDuration};
 use switchyard_site::slurm_conf::SlurmConf;
-use switchyard_workload::openb::TableReport;
+use switchyard_traces::openb::TableReport;
 use switchyard_workload::{Groups, Profile, Report, Spread, Status, Workload};
 
 use crate::commands::inspect::Found;

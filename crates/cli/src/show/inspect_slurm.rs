@@ -7,7 +7,7 @@ use switchyard_format::counted;
 use switchyard_inputs::site_files::policy_of;
 use switchyard_model::{SimTime, calendar};
 use switchyard_site::slurm_conf::{GpuLine, GresConf, Note, SlurmConf, TopologyConf};
-use switchyard_workload::downtime::{Downtime, Period, Table};
+use switchyard_traces::downtime::{Downtime, Period, Table};
 
 pub(crate) fn topology(name: &str, conf: &TopologyConf) -> String {
     let kind = if conf.blocks { "blocks" } else { "switches" };

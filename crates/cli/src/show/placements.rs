@@ -7,7 +7,7 @@ use std::io;
 
 use switchyard_model::GpuSet;
 use switchyard_scheduler::PodRun;
-use switchyard_workload::csv_row;
+use switchyard_traces::csv_row;
 
 use crate::commands::pods::Setting;
 

@@ -1,6 +1,6 @@
 //! The table of a sweep as text: a header and one line for each run, in the order of the runs.
 
-use switchyard_workload::csv_row;
+use switchyard_traces::csv_row;
 
 /// The first columns of every table, which identify the sweep and the run.
 pub(crate) const KEY: [&str; 3] = ["experiment", "run", "runs"];

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::csv::quoted_line;
-use switchyard_workload::text_cell;
+use switchyard_traces::text_cell;
 
 use crate::class::{Class, Student, folded};
 use crate::roster::{Column, POINTS_POSSIBLE, Roster};

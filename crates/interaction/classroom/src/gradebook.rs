@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_actions::words::counted;
 use switchyard_format::csv::quoted_line;
 use switchyard_model::CollectTree;
-use switchyard_workload::text_cell;
+use switchyard_traces::text_cell;
 
 use crate::check::Checked;
 use crate::class::{Class, folded};

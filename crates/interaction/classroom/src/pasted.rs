@@ -4,7 +4,7 @@ use switchyard_link::{deflate, inflate_up_to};
 
 use crate::submission::MOST_BYTES;
 
-const BEGIN: &str = switchyard_workload::SUBMISSION_TEXT_MARK;
+const BEGIN: &str = switchyard_traces::SUBMISSION_TEXT_MARK;
 const END: &str = "END-SWITCHYARD-SUBMISSION";
 const LINE_LENGTH: usize = 64;
 const DAMAGED: &str = "The pasted text is incomplete or was changed.";

@@ -307,7 +307,7 @@ fn job_lines(source: &RunSource, world: &World, end: SimTime) -> Result<Vec<Stri
         .filter(|job| job.spec.submit <= end || Some(job.spec.id) == highest)
         .cloned()
         .collect();
-    let text = switchyard_workload::jobs_json(&workload, true).map_err(|error| error.to_string())?;
+    let text = switchyard_traces::jobs_json(&workload, true).map_err(|error| error.to_string())?;
     Ok(text.lines().map(str::to_owned).collect())
 }
 

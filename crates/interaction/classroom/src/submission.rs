@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_inputs::input_file::checksum;
 use switchyard_link::{LinkError, pack, unpack};
 use switchyard_text::{InvalidLines, ReadError, text_of};
-use switchyard_workload::{FileKind, SUBMISSION_PAGE_MARK, classify};
+use switchyard_traces::{FileKind, SUBMISSION_PAGE_MARK, classify};
 
 use crate::assignment::{MOST_LABS, VERSION, check_name, first_version, is_first_version};
 use crate::class::folded;

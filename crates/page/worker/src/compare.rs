@@ -11,8 +11,7 @@ use switchyard_inputs::{Error, Session, refuse};
 use switchyard_model::Names;
 use switchyard_report::{chart, csv, report};
 use switchyard_sim::WorkloadSource;
-use switchyard_workload::{WriteFormat, write};
-
+use switchyard_traces::{WriteFormat, write};
 use switchyard_view::compare::{Reply, Request, Results, command, titles};
 
 /// Answers the requests about one plan.

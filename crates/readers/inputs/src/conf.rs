@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
 use switchyard_site::snapshot::Part;
-use switchyard_workload::FileKind;
+use switchyard_traces::FileKind;
 
 use crate::input_file::base_name;
 use crate::options::SlurmArgs;

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use switchyard_model::{DemandCurve, Service};
-use switchyard_workload::demand::Demand;
+use switchyard_traces::demand::Demand;
 
 use crate::{Error, Session, open};
 

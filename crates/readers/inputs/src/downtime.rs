@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use switchyard_workload::downtime::{Downtime, Table};
+use switchyard_traces::downtime::{Downtime, Table};
+use switchyard_traces::{FileKind, Opened};
 
 use crate::options::InputArgs;
 use crate::{Error, Session, refuse};
-use switchyard_workload::{FileKind, Opened};
 
 /// The files that are read if they are next to the `slurm.conf`.
 const BESIDE_CONF: [(Table, &str); 2] =

@@ -10,8 +10,9 @@ use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
 use switchyard_settings::{Setting, table};
 use switchyard_site::FleetYamlError;
 use switchyard_site::slurm_conf::SlurmConfError;
+use switchyard_traces::{InflateError, ReadError};
 use switchyard_workload::generate::TooManyJobs;
-use switchyard_workload::{InflateError, LimitModelError, ReadError, TransformError};
+use switchyard_workload::{LimitModelError, TransformError};
 
 use crate::site_files::SiteError;
 
@@ -117,9 +118,9 @@ impl Error {
     }
 
     /// The demand file or fault trace at `path` can't be read.
-    pub fn in_table(path: &Path, error: switchyard_workload::TableError) -> Error {
+    pub fn in_table(path: &Path, error: switchyard_traces::TableError) -> Error {
         match error {
-            switchyard_workload::TableError::Read(error) => Error::Trace(error),
+            switchyard_traces::TableError::Read(error) => Error::Trace(error),
             problem => Error::invalid(path, &problem),
         }
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{RunDigest, SharedSort};
 use switchyard_text::text_of;
-use switchyard_workload::ReadOptions;
+use switchyard_traces::ReadOptions;
 
 use crate::Error;
 

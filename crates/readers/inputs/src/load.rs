@@ -4,7 +4,8 @@ use std::fmt::Display;
 use std::path::Path;
 
 use switchyard_scheduler::Policy;
-use switchyard_workload::{Keep, Opened, ReadError, ReadOptions, Report, SkipReason, Workload, read_text};
+use switchyard_traces::{Keep, Opened, ReadError, ReadOptions, read_text};
+use switchyard_workload::{Report, SkipReason, Workload};
 
 use crate::options::FormatArgs;
 use crate::{Error, Session, WarningKind, open};

@@ -7,7 +7,8 @@ use std::path::Path;
 use switchyard_fabric::Hardware;
 use switchyard_json as json;
 use switchyard_text::{Source, invalid_note};
-use switchyard_workload::{Document, FileKind, Format, Opened, classify};
+use switchyard_traces::{Document, FileKind, Opened, classify};
+use switchyard_workload::Format;
 
 use crate::{Error, Session};
 

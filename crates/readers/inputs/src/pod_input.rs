@@ -4,16 +4,15 @@ use switchyard_kube::Node;
 use switchyard_model::{FleetSpec, Names, PodRecord, Progress, SimDuration};
 use switchyard_queues::{Kind, Queues};
 use switchyard_site::read_fleet_yaml;
-use switchyard_workload::generate::Generator;
-use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace};
-use switchyard_workload::{DEMAND_MAX, FileKind, Recipe, Workload, fleet_for, inflate, openb, shuffled};
-
-use crate::open;
-use crate::options::FormatArgs;
-use crate::{Error, Session, WarningKind, load, refuse};
 use switchyard_site::snapshot::Part;
 use switchyard_text::Source;
-use switchyard_workload::{Keep, Opened};
+use switchyard_traces::kubernetes::{Dump, PodJob, PodTrace};
+use switchyard_traces::{DEMAND_MAX, FileKind, Keep, Opened, inflate, openb, shuffled};
+use switchyard_workload::generate::Generator;
+use switchyard_workload::{Recipe, Workload, fleet_for};
+
+use crate::options::FormatArgs;
+use crate::{Error, Session, WarningKind, load, open, refuse};
 
 const DUMP: FileKind = FileKind::Snapshot(Part::Kubernetes);
 const USUAL_JOBS: Recipe = Recipe::new(Generator::K8sLab, 800, 0);

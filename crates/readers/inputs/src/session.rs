@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::SystemTime;
 
-use switchyard_workload::Keep;
+use switchyard_traces::Keep;
 
 use crate::{WarningKind, WarningListener};
 

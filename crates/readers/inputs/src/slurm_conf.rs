@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_format::{count, unit, units_of};
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::Policy;
-use switchyard_workload::downtime::Table;
-use switchyard_workload::{FileKind, kind_of};
+use switchyard_traces::downtime::Table;
+use switchyard_traces::{FileKind, kind_of};
 
 use crate::Error;
 use crate::input_file::InputFile;

@@ -5,7 +5,7 @@ use std::path::Path;
 use switchyard_json as json;
 use switchyard_scheduler::Script;
 use switchyard_settings::{FrontEnd, RunSpec, Setting, Source, table};
-use switchyard_workload::FileKind;
+use switchyard_traces::FileKind;
 
 use crate::{Error, Session, open};
 

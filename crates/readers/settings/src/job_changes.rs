@@ -142,7 +142,7 @@ fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use switchyard_model::{FleetSpec, Resources};
-    use switchyard_workload::{ReadOptions, read};
+    use switchyard_traces::{ReadOptions, read};
 
     use super::*;
 

@@ -1,7 +1,4 @@
 //! Reads what a cluster says about itself: its configuration, and snapshots of its state. Parses text and opens no files.
-//!
-//! `switchyard-workload` builds its trace readers on this crate and re-exports its stable names, among them
-//! [`slurm_conf`] and [`snapshot`]. Names that it doesn't re-export are internal.
 
 mod fleet_yaml;
 pub mod kubernetes;

@@ -302,7 +302,7 @@ impl ReadError {
 
 fn encoding_hint(found: &str) -> String {
     if found.contains(char::REPLACEMENT_CHARACTER) {
-        format!("; {}", crate::INVALID_UTF8)
+        format!("; {}", switchyard_format::INVALID_UTF8)
     } else {
         String::new()
     }

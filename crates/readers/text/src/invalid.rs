@@ -3,9 +3,7 @@
 use std::io::{self, Read};
 
 use memchr::memchr_iter;
-
-/// What the notes about such lines say. An earlier program may have made the replacement, so the advice covers both.
-pub const INVALID_UTF8: &str = "invalid UTF-8 was replaced with \u{fffd}; save the original as UTF-8";
+use switchyard_format::INVALID_UTF8;
 
 /// The lines that had invalid bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -14,7 +14,7 @@ pub mod unpack;
 
 pub use admit::{admit, admit_document, admit_one};
 pub use error::ReadError;
-pub use invalid::{INVALID_UTF8, InvalidLines, invalid_note};
+pub use invalid::{InvalidLines, invalid_note};
 pub use slurm_dates::stamp;
 pub use slurm_durations::{digits, duration};
 pub use source::{Source, head_of, peek, text_of};

@@ -12,7 +12,7 @@ use switchyard_inputs::options::OverrunArg;
 use switchyard_model::SimTime;
 use switchyard_settings::{FrontEnd, RunSpec, values};
 use switchyard_sim::Scenario;
-use switchyard_workload::Keep;
+use switchyard_traces::Keep;
 
 use super::Cluster;
 use crate::options::Options;

@@ -15,7 +15,7 @@ use switchyard_format::counted;
 use switchyard_inputs::{Error, Session, refuse};
 use switchyard_scheduler::Policy;
 use switchyard_settings::{Unused, Variant};
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 pub use variants::{check_at_least_two, variants, with_custom_copies};
 
 use crate::comparison::Design;

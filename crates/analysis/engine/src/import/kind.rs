@@ -7,8 +7,8 @@ use switchyard_inputs::open::hardware_in;
 use switchyard_inputs::slurm_conf::fleet_of;
 use switchyard_site::snapshot::Part;
 use switchyard_text::Source;
-use switchyard_workload::demand::Demand;
-use switchyard_workload::{FileKind, TableError};
+use switchyard_traces::demand::Demand;
+use switchyard_traces::{FileKind, TableError};
 
 use super::TraceReport;
 use super::queues::has_only_queues;

@@ -24,7 +24,7 @@ pub use report::{FleetOffer, ReportLine, TraceReport};
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{Checksums, InputFile, MOST_BYTES, base_name};
 use switchyard_sim::{Scenario, WorkloadSource};
-use switchyard_workload::demand::Demand;
+use switchyard_traces::demand::Demand;
 pub use transfer::Receiver;
 
 use crate::run_source::{BrowserClock, RunSource};

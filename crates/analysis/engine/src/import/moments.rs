@@ -54,7 +54,7 @@ impl Moments {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use switchyard_workload::{ReadOptions, read};
+    use switchyard_traces::{ReadOptions, read};
 
     use super::*;
 

@@ -7,7 +7,8 @@ use switchyard_format::grouped;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{Checksums, InputFile, checksums};
 use switchyard_inputs::slurm_conf::SiteImport;
-use switchyard_workload::{FileKind, Keep, Opened, Report, Workload, guess_fleet};
+use switchyard_traces::{FileKind, Keep, Opened};
+use switchyard_workload::{Report, Workload, guess_fleet};
 
 use super::kind::{self, Examined, Kind};
 use super::transfer::{Receiver, send_jobs, send_table};

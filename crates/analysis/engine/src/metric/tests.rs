@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use switchyard_model::{FleetSpec, Resources, SimDuration};
 use switchyard_scheduler::{Conditions, NamedPolicy, Policy, ReplayOptions, SlowdownRule};
-use switchyard_workload::{ReadOptions, read};
+use switchyard_traces::{ReadOptions, read};
 
 use super::*;
 use crate::replay::replay_under;

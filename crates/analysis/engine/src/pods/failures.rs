@@ -9,7 +9,7 @@ use switchyard_model::{
 };
 use switchyard_scheduler::metrics::{AttemptUsage, GoodputTally, Resource};
 use switchyard_scheduler::{Conditions, Stopped};
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 
 use super::{Ending, PodKey, PodSpan};
 

@@ -9,8 +9,8 @@ use std::cmp::Reverse;
 use switchyard_kube::Amounts;
 use switchyard_model::{NamedResources, NodeId, SimDuration, SimTime};
 use switchyard_scheduler::{FirstFit, PodOrder};
+use switchyard_traces::kubernetes::PodTrace;
 use switchyard_workload::generate::PythonRandom;
-use switchyard_workload::kubernetes::PodTrace;
 
 use super::first_fit_victims::{Running, victims};
 use super::{Ending, PodKey, PodScheduler, PodSpan, Pods, next_tick};

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use switchyard_kube::Amounts;
 use switchyard_model::{NamedResources, SharedSort};
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 
 use super::PodSpan;
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_kube::{Decision, GangEvent, Gangs, KubeScheduler, Node, PodId, Profile};
 use switchyard_model::{JobId, SimDuration, SimTime};
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 
 use super::failures::out_of_service;
 use super::{Ending, PodKey, PodScheduler, PodSpan, Pods};

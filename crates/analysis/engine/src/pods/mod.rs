@@ -18,7 +18,7 @@ pub use schedule::{Ending, PodKey, PodSchedule, PodSpan};
 pub use schedule::{as_jobs, next_tick};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{Conditions, Discipline};
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 
 /// The schedule of `trace`, or `None` if the discipline is neither kube-scheduler nor a first-fit baseline.
 pub fn replay(trace: &PodTrace, discipline: &Discipline) -> Option<PodSchedule> {

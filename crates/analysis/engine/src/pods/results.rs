@@ -8,7 +8,7 @@ use switchyard_kube::{KubeScheduler, Profile};
 use switchyard_model::{CollectTree, Job, JobId, Oracle, Outcome, Resources, SimDuration, SimTime, Site};
 use switchyard_scheduler::metrics::{CutOff, Goodput, Horizon, Resource, ResourceTime, UsageLedger, Window};
 use switchyard_scheduler::{Reason, Run, Span, Stopped};
-use switchyard_workload::kubernetes::{PodJob, PodTrace};
+use switchyard_traces::kubernetes::{PodJob, PodTrace};
 
 use super::{Ending, PodSchedule, PodSpan, as_jobs};
 use crate::attempts::cpu_time_of;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use switchyard_model::{FailureCause, NodeId, Progress, SimTime};
 use switchyard_pods::{DEFAULT_GRACE, Event, Lifecycle, Limits, Simulation, drive};
 use switchyard_scheduler::{Conditions, Stopped};
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 
 use super::failures::{Failures, NodeChange};
 use super::{Ending, PodKey, PodSchedule, PodScheduler, PodSpan};

@@ -10,7 +10,7 @@ use switchyard_model::{
 };
 use switchyard_scheduler::metrics::ResourceTime;
 use switchyard_scheduler::{Run, Span};
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 
 use super::FailureLog;
 

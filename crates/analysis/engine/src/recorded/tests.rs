@@ -3,7 +3,7 @@
 
 use switchyard_model::{FleetSpec, JobId, Resources, SimDuration, SimTime, Site};
 use switchyard_scheduler::Policy;
-use switchyard_workload::{ReadOptions, read};
+use switchyard_traces::{ReadOptions, read};
 
 use super::*;
 

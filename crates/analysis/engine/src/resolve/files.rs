@@ -17,7 +17,8 @@ use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_site::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
 use switchyard_site::slurm_conf::SlurmConf;
 use switchyard_text::Source;
-use switchyard_workload::{Keep, Opened, ReadOptions, Report, Workload, drop_assumed_cpus, fault_trace};
+use switchyard_traces::{Keep, Opened, ReadOptions, drop_assumed_cpus, fault_trace};
+use switchyard_workload::{Report, Workload};
 
 use super::{Inputs, Trace};
 use crate::prepared::with_legacy_environment;

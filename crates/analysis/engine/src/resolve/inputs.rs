@@ -10,9 +10,9 @@ use switchyard_scheduler::{Conditions, Policy};
 use switchyard_settings::RunSpec;
 use switchyard_sim::Scenario;
 use switchyard_site::slurm_conf::SlurmConf;
+use switchyard_traces::downtime::Downtime;
+use switchyard_traces::kubernetes::PodTrace;
 use switchyard_workload::Workload;
-use switchyard_workload::downtime::Downtime;
-use switchyard_workload::kubernetes::PodTrace;
 
 use crate::RunRequest;
 use crate::unused::PriorityColumn;

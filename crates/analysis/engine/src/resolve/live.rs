@@ -11,7 +11,8 @@ use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy};
 use switchyard_settings::{Group, JobOrigin, RunSpec, Unused, Usage};
 use switchyard_sim::{Environment, Scenario, WorkloadSource, World};
-use switchyard_workload::{ReadOptions, Report, Workload};
+use switchyard_traces::ReadOptions;
+use switchyard_workload::{Report, Workload};
 
 use super::{Customize, Files, ResolvedRun, SingleRun};
 use crate::{RunRequest, unused};

@@ -8,7 +8,7 @@ use switchyard_settings::Defaults;
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::mix::Mix;
 use switchyard_settings::pool::Pool;
-use switchyard_workload::kubernetes::PodTrace;
+use switchyard_traces::kubernetes::PodTrace;
 use switchyard_workload::{Recipe, Workload};
 
 use super::ResolvedRun;

@@ -11,7 +11,7 @@ use switchyard_inputs::site_files::{SiteFiles, policy_of};
 use switchyard_inputs::{Error, Session, conf};
 use switchyard_model::JobId;
 use switchyard_site::snapshot::SnapshotOptions;
-use switchyard_workload::{Document, FileKind};
+use switchyard_traces::{Document, FileKind};
 pub use what_if::WhatIfArgs;
 
 /// Parses a UTC offset such as `+0100` into seconds.

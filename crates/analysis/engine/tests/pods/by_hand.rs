@@ -8,9 +8,9 @@ use switchyard_model::{
 };
 use switchyard_scheduler::metrics::{MetricsOptions, ResourceTime};
 use switchyard_scheduler::{NamedPolicy, Overrun, Policy, ReplayOptions, SlowdownRule};
+use switchyard_traces::kubernetes::PodTrace;
 use switchyard_workload::Workload;
 use switchyard_workload::generate::k8s_lab;
-use switchyard_workload::kubernetes::PodTrace;
 
 use crate::measure;
 

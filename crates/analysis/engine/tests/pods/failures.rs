@@ -8,9 +8,9 @@ use switchyard_model::{
     FailureCause, FleetSpec, Job, NodeId, RecordedFault, Repair, Resources, Shape, SimDuration, SimTime,
 };
 use switchyard_scheduler::{Conditions, NamedPolicy, Policy, ReplayOptions, SlowdownRule, Stopped};
+use switchyard_traces::kubernetes::PodTrace;
 use switchyard_workload::Workload;
 use switchyard_workload::generate::k8s_lab;
-use switchyard_workload::kubernetes::PodTrace;
 
 use crate::by_hand::{NODE, job};
 

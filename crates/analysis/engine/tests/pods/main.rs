@@ -17,9 +17,9 @@ use switchyard_kube::Profile;
 use switchyard_model::FleetSpec;
 use switchyard_scheduler::metrics::{MetricsOptions, Sample};
 use switchyard_scheduler::{Discipline, Policy, ReplayOptions};
+use switchyard_traces::kubernetes::PodTrace;
 use switchyard_workload::Workload;
 use switchyard_workload::generate::k8s_lab;
-use switchyard_workload::kubernetes::PodTrace;
 
 /// The lab's profile `default` or `light`, with seed 0.
 fn trace(profile: &str, fleet: &FleetSpec) -> PodTrace {

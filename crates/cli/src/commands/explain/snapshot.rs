@@ -14,7 +14,7 @@ use crate::{session, show};
 pub(super) fn page(args: &ExplainArgs) -> Result<String, Failure> {
     let session = session::new();
     let files = snapshot::files_at(&args.input.trace, &session)?;
-    if !files.iter().any(switchyard_workload::Document::is_snapshot) {
+    if !files.iter().any(switchyard_traces::Document::is_snapshot) {
         return refuse!(
             "a trace needs --at TIME and --policy NAME; only a snapshot or a kubectl dump can be explained without them"
         );

@@ -1,9 +1,8 @@
 //! `switchyard inspect` for a `kubectl` dump.
 
-use switchyard_text::Source;
-
 use serde_json::json;
-use switchyard_workload::kubernetes::{Dump, DumpSummary};
+use switchyard_text::Source;
+use switchyard_traces::kubernetes::{Dump, DumpSummary};
 
 use crate::failure::Failure;
 use crate::show;

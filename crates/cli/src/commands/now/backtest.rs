@@ -12,7 +12,7 @@ use switchyard_inputs::load;
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_text::invalid_note;
-use switchyard_workload::{Keep, ReadOptions};
+use switchyard_traces::{Keep, ReadOptions};
 
 use super::NowArgs;
 use crate::exit::Exit;

@@ -181,6 +181,6 @@ fn the_references_name_every_key_and_word() {
 #[test]
 fn a_lab_may_name_its_schema() {
     let text = text_of("traces/labs/backfill.json").replacen('{', r#"{"$schema": "lab.schema.json","#, 1);
-    assert_eq!(switchyard_workload::classify("", &text), Ok(switchyard_workload::FileKind::Lab));
+    assert_eq!(switchyard_traces::classify("", &text), Ok(switchyard_traces::FileKind::Lab));
     Lab::read(&text).unwrap();
 }

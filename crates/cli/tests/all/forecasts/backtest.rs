@@ -5,7 +5,7 @@ use switchyard_forecast::backtest::Backtest;
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_model::SimTime;
 use switchyard_test_data::trace_path;
-use switchyard_workload::{ReadOptions, read};
+use switchyard_traces::{ReadOptions, read};
 
 use crate::common::{figures, switchyard};
 use crate::forecasts::dumps::saved;

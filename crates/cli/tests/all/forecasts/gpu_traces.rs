@@ -1,8 +1,9 @@
 //! Made-up rows in the published layouts of public GPU traces.
 
-use crate::common::sentences_with;
 use switchyard_model::Oracle;
-use switchyard_workload::{ReadOptions, read};
+use switchyard_traces::{ReadOptions, read};
+
+use crate::common::sentences_with;
 
 /// Each job as `GPUS/CPUS runtime wait`, and the report.
 fn jobs(text: &str) -> (Vec<String>, String) {

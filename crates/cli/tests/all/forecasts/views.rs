@@ -16,14 +16,14 @@ use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 use switchyard_sim::{Command, Event, JobState, Order, Scenario, World};
 use switchyard_site::snapshot::Part;
 use switchyard_test_data::{recording, recordings_in};
+use switchyard_traces::kubernetes::Dump;
+use switchyard_traces::{FileKind, classify};
 use switchyard_view::forecast::{
     Answer, Change, ChangeKind, ForecastState, Forecaster, LiveCluster, Question,
 };
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::queue_table::{QueueView, Sort};
 use switchyard_view::queues::QueuesView;
-use switchyard_workload::kubernetes::Dump;
-use switchyard_workload::{FileKind, classify};
 
 use crate::common::{figures, file, scratch};
 use crate::forecasts::dumps::{node, pending, running, with};

@@ -8,7 +8,7 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_json as json;
 use switchyard_model::{RackId, SimDuration, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World, node_names, scenario_syntax};
-use switchyard_workload::{Keep, ReadOptions, read_text};
+use switchyard_traces::{Keep, ReadOptions, read_text};
 
 use super::activity::Activity;
 use super::board::{BoardSpec, ShownDecisions};

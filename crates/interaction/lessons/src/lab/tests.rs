@@ -259,7 +259,7 @@ fn the_documentation_lists_every_variable() {
 #[test]
 fn errors_give_a_location_and_a_fix() {
     let play = |text: &str| {
-        assert_eq!(switchyard_workload::classify("", text), Ok(switchyard_workload::FileKind::Lab));
+        assert_eq!(switchyard_traces::classify("", text), Ok(switchyard_traces::FileKind::Lab));
         let mut player = Player::new(Arc::new(Lab::read(text)?), None)?;
         [LabIntent::Answer(0), LabIntent::Press(0), LabIntent::Next, LabIntent::Next, LabIntent::Answer(1)]
             .iter()

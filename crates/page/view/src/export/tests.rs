@@ -6,7 +6,7 @@ use switchyard_engine::run_source::JobSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, NodeId};
 use switchyard_sim::Command;
-use switchyard_workload::{ReadOptions, read};
+use switchyard_traces::{ReadOptions, read};
 
 use super::*;
 

@@ -11,7 +11,7 @@ use switchyard_model::{FleetSpec, JobId, NodeId, Resources};
 use switchyard_queues::Queues;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, Endpoint, Scenario};
-use switchyard_workload::demand::Demand;
+use switchyard_traces::demand::Demand;
 
 use super::*;
 use crate::announce::Seen;

@@ -7,7 +7,8 @@ use serde::Deserializer as _;
 use serde::de::{self, SeqAccess, Visitor};
 use serde_json::{Deserializer, Map, Value};
 use switchyard_site::snapshot::Part;
-use switchyard_workload::{FileKind, Format, classify};
+use switchyard_traces::{FileKind, classify};
+use switchyard_workload::Format;
 
 use super::grid::{Budget, Grid};
 use super::{Problem, cell};

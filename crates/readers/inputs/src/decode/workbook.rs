@@ -5,7 +5,8 @@ use std::fmt::Display;
 use std::io::{self, Cursor, Read};
 
 use calamine::{DataRef, DataType, Reader, SheetType, SheetVisible, Xlsx};
-use switchyard_workload::{FileKind, Format, Keep, ReadOptions, classify, read_text};
+use switchyard_traces::{FileKind, Keep, ReadOptions, classify, read_text};
+use switchyard_workload::Format;
 use zip::ZipArchive;
 
 use super::Problem;

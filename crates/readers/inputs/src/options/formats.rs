@@ -1,6 +1,7 @@
 //! Options that say how a file of jobs is read, and which of its jobs are used.
 
-use switchyard_workload::{Format, PartitionMove, ReadOptions, Slice, Workload};
+use switchyard_traces::ReadOptions;
+use switchyard_workload::{Format, PartitionMove, Slice, Workload};
 
 use crate::Error;
 

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use switchyard_site::slurm_conf::SlurmConfError;
-use switchyard_workload::ReadError;
+use switchyard_traces::ReadError;
 use thiserror::Error;
 
 /// The first error in a cluster's files, with its file name and line.

@@ -23,7 +23,7 @@ use switchyard_model::{Fleet, FleetSpec, Site, check_site};
 use switchyard_scheduler::{PlacementRule, Policy, Preempt, SlurmSettings};
 use switchyard_settings::OF_CONF;
 use switchyard_site::slurm_conf::{NodeChoice, Setting, SlurmConf};
-use switchyard_workload::downtime::Downtime;
+use switchyard_traces::downtime::Downtime;
 
 /// A cluster's configuration, as read from a set of files.
 #[derive(Clone, Debug, Default)]

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_text::ReadError;
-use switchyard_workload::downtime::{Downtime, Table};
-use switchyard_workload::{FileKind, classify};
+use switchyard_traces::downtime::{Downtime, Table};
+use switchyard_traces::{FileKind, classify};
 
 use super::folder::{Beside, Folder, matches, read_conf, split};
 use super::{SiteError, SiteFiles};

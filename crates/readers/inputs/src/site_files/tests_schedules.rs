@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{JobId, JobSpec, LicenceAsk, Resources, Shape, SimDuration, SimTime};
 use switchyard_scheduler::{Cluster, Order, PriorityBreakdown, ReplayOptions, Scheduler, replay};
 use switchyard_settings::job_changes::JobChanges;
-use switchyard_workload::ReadOptions;
+use switchyard_traces::ReadOptions;
 
 use super::*;
 
@@ -26,7 +26,7 @@ fn starts(conf: &str, rows: &str, unix_start: Option<u64>) -> Vec<String> {
     let (fleet, site, policy) = cluster(conf);
     let table = format!("id,submit,runtime,limit,nodes,cpus,gpus,user,account,partition\n{rows}");
     let mut workload =
-        switchyard_workload::read("jobs.csv", table.as_bytes(), &ReadOptions::default()).unwrap().0;
+        switchyard_traces::read("jobs.csv", table.as_bytes(), &ReadOptions::default()).unwrap().0;
     workload.unix_start = unix_start;
     let fitted = fit(workload, &JobChanges::default(), None, &fleet, &site, policy).unwrap();
     let options = ReplayOptions { site, ..ReplayOptions::default() };

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::SimTime;
 use switchyard_scheduler::{ReplayOptions, replay};
 use switchyard_settings::job_changes::JobChanges;
-use switchyard_workload::ReadOptions;
+use switchyard_traces::ReadOptions;
 
 use super::*;
 
@@ -37,7 +37,7 @@ fn starts(files: &[(&str, &str)], jobs: &str, name: Option<&str>) -> Vec<u64> {
     if let Some(name) = name {
         policy = Policy { placement: policy.placement, ..Policy::named(name).unwrap() };
     }
-    let workload = switchyard_workload::read("jobs", jobs.as_bytes(), &ReadOptions::default()).unwrap().0;
+    let workload = switchyard_traces::read("jobs", jobs.as_bytes(), &ReadOptions::default()).unwrap().0;
     let fitted = fit(workload, &JobChanges::default(), None, &fleet, &site, policy).unwrap();
     let options = ReplayOptions { site, ..ReplayOptions::default() };
     let mut spans = replay(fleet, &fitted.workload.jobs, &fitted.policy, options).unwrap().spans;

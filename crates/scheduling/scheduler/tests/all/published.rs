@@ -127,7 +127,8 @@ mod seed_lab {
 mod kth {
     //! The log of KTH's SP2 (100 processors, 28,476 jobs), with starts computed by two versions of the simulator pyss.
     use super::*;
-    use switchyard_workload::{ReadOptions, Workload, read};
+    use switchyard_traces::{ReadOptions, read};
+    use switchyard_workload::Workload;
 
     fn trace(name: &str) -> Workload {
         read(name, trace_text(name).as_bytes(), &ReadOptions::default()).unwrap().0
@@ -264,7 +265,7 @@ mod kth {
 mod logs {
     //! A generated and a real log on larger machines.
     use super::*;
-    use switchyard_workload::{ReadOptions, read};
+    use switchyard_traces::{ReadOptions, read};
 
     fn figures(name: &str, procs: u32, policy: &str) -> [String; 3] {
         let text = trace_text(name);

@@ -9,8 +9,8 @@ use switchyard_scheduler::{
     Scheduler, Script, replay,
 };
 use switchyard_test_data::trace_text;
+use switchyard_traces::{ReadOptions, read};
 use switchyard_workload::generate::{seed_lab_v01, yard};
-use switchyard_workload::{ReadOptions, read};
 
 use crate::harness::{at, gpu_cluster, gpu_nodes, job, reason, spec, started};
 

@@ -6,7 +6,8 @@ use switchyard_inputs::site_files::SiteFiles;
 use switchyard_model::{FleetSpec, NodeId, Oracle, Repair, Resources, Site};
 use switchyard_scheduler::{Conditions, Policy};
 use switchyard_settings::mix::MixKind;
-use switchyard_workload::{LoadScale, ReadOptions, read};
+use switchyard_traces::{ReadOptions, read};
+use switchyard_workload::LoadScale;
 
 use super::*;
 use crate::runner::{Arm, Wanted};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use switchyard_model::{AdvanceReservation, JobSpec};
+use switchyard_traces::downtime::Period;
 use switchyard_workload::Workload;
-use switchyard_workload::downtime::Period;
 
 fn requested(trace: &Workload) -> impl Iterator<Item = (&JobSpec, &str)> {
     trace.jobs.iter().filter_map(|job| Some((&*job.spec, job.spec.terms.reservation.as_deref()?)))

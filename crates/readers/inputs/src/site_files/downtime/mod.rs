@@ -14,8 +14,8 @@ use nodes::NodeMap;
 use switchyard_format::counted;
 use switchyard_model::{AdvanceReservation, Fleet, NodeId, Oracle, SimDuration, SimTime, Site};
 use switchyard_settings::reservations::recorded_start;
+use switchyard_traces::downtime::{Downtime, Period, Table};
 use switchyard_workload::Workload;
-use switchyard_workload::downtime::{Downtime, Period, Table};
 
 use super::SiteError;
 

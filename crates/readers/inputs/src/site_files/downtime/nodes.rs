@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use switchyard_format::counted;
 use switchyard_model::{Fleet, NodeId, SharedSort, SimTime};
-use switchyard_workload::downtime::{Downtime, Period, Table};
+use switchyard_traces::downtime::{Downtime, Period, Table};
 
 use super::Skipped;
 

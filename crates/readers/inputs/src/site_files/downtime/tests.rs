@@ -7,7 +7,7 @@ use switchyard_engine::replicate::Replicate;
 use switchyard_model::{FleetSpec, Resources};
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 use switchyard_settings::job_changes::JobChanges;
-use switchyard_workload::{ReadOptions, read};
+use switchyard_traces::{ReadOptions, read};
 
 use super::*;
 

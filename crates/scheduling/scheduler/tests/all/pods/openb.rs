@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use switchyard_scheduler::{PodOptions, PodPoint, PodPolicy, PodRun, Ties, TypicalPods, run_pods};
-use switchyard_workload::{inflate, shuffled};
+use switchyard_traces::{inflate, shuffled};
 
 use crate::pods::traces;
 

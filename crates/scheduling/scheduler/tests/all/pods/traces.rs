@@ -2,7 +2,7 @@
 
 use switchyard_model::{PodNode, PodRecord};
 use switchyard_test_data::trace_bytes;
-use switchyard_workload::openb::{read_nodes, read_pods};
+use switchyard_traces::openb::{read_nodes, read_pods};
 
 /// A node with `gpus` GPUs and much memory.
 pub(crate) fn node(name: &str, cpus: u64, gpus: u32) -> PodNode {

@@ -7,7 +7,7 @@ use switchyard_model::{
     SimTime, Site,
 };
 use switchyard_scheduler::{PlacementRule, Policy, Run, SlurmSettings};
-use switchyard_workload::ReadOptions;
+use switchyard_traces::ReadOptions;
 
 use super::by_hand::policies;
 use super::{racks, run, spec, start_of};
@@ -75,7 +75,7 @@ fn options_are_keys_in_files_and_no_features() {
 #[test]
 fn traces_carry_segments_and_switches() {
     let read = |text: &'static str| {
-        let workload = switchyard_workload::read("jobs", text.as_bytes(), &ReadOptions::default()).unwrap().0;
+        let workload = switchyard_traces::read("jobs", text.as_bytes(), &ReadOptions::default()).unwrap().0;
         let options = |terms: &JobConstraints| {
             let wait = terms.options.switch_wait.map(SimDuration::as_secs_f64);
             (terms.options.segment, terms.options.switches, wait)
