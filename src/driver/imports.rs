@@ -11,9 +11,9 @@ use switchyard_controls::intent::{self, CompareIntent, ImportIntent, Intent, Tab
 use switchyard_engine::import::{Answer, Play, Request};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::scenario_file;
-use switchyard_engine::sizes::FIRST_SEED;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_settings::cluster_plan::FIRST_SEED;
 use switchyard_sim::{LateStart, World as SimWorld};
 use switchyard_traces::demand::Demand;
 use switchyard_view::export::Export;

@@ -16,11 +16,12 @@ use switchyard_controls::scenes::Scene;
 use switchyard_engine::import::Moments;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_engine::scenario_file;
-use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
 use switchyard_lessons::lab::Session;
 use switchyard_link::{Link, Opening};
 use switchyard_model::{Service, SimTime};
 use switchyard_settings::Setting;
+use switchyard_settings::cluster_plan::FIRST_SEED;
+use switchyard_sim::sizes::{FIRST_MOMENT, same_jobs_on};
 use switchyard_sim::{Command, WorkloadSource, World as SimWorld};
 use switchyard_view::summary::RunSummary;
 

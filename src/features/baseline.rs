@@ -65,7 +65,7 @@ impl Baseline {
     }
 
     fn describe(&mut self, simulation: &Simulation, differences: Vec<Arc<Difference>>, swapped: bool) {
-        let (world, load) = (simulation.world(), UsualLoad::of(&simulation.source));
+        let (world, load) = (simulation.world(), UsualLoad::of(simulation.source.generated_load()));
         let views = Reference::ALL.into_iter().zip(differences).map(|(reference, difference)| {
             let mut names = reference.names(world.fleet(), &self.acts, load);
             if reference == Reference::LastChange {

@@ -8,12 +8,12 @@ use switchyard_controls::intent::ClusterBuilderIntent;
 use switchyard_controls::location::Navigate;
 use switchyard_engine::cluster_builder::Refusal;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_engine::what_if::Question;
 use switchyard_engine::what_if::parallel::{Answerer, Dispatcher, News, worker_count};
 use switchyard_link::Link;
 use switchyard_model::{Price, SimTime};
 use switchyard_panels::cluster_builder_ui;
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_view::announce::Topic;
 use switchyard_view::cluster_builder::{ClusterBuilder, ClusterBuilderView, Stage};
 

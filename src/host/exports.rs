@@ -10,10 +10,10 @@ use switchyard_actions::policy::policy_wanted;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::shapes::Selected;
 use switchyard_controls::intent::{ImportIntent, Intent};
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_raft::Role;
 use switchyard_sim::Agent;
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_view::import::{FileRow, ImportView};
 
 use crate::app::{AppSystems, InputSource};

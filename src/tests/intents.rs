@@ -6,8 +6,8 @@ use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{ExportIntent, File, Intent, Tab};
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
+use switchyard_sim::sizes::FIRST_MOMENT;
 
 use super::TestApp;
 use super::fake_browser::FakeBrowser;

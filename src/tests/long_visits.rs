@@ -2,8 +2,8 @@
 
 use switchyard_controls::intent::Intent;
 use switchyard_controls::page_command::PlaybackCommand;
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimTime;
+use switchyard_sim::sizes::FIRST_MOMENT;
 
 use super::{FakeBrowser, TestApp};
 use crate::driver::{Simulation, control_playback};

@@ -4,8 +4,8 @@ use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::{ClusterBuilderIntent, ForecastIntent, Intent, LabIntent, Tab};
 use switchyard_controls::location::Tool;
 use switchyard_controls::scenes::Scene;
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_view::forecast::{Change, ChangeKind};
 
 use super::fake_browser::{FakeBrowser, running_workers};

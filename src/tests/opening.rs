@@ -2,9 +2,9 @@
 
 use switchyard_controls::scenes::Scene;
 use switchyard_engine::run_source::RunSource;
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_link::{Files, Link};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_sim::{Command, World};
 
 use super::TestApp;

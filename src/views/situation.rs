@@ -107,7 +107,7 @@ pub(crate) fn observe(
         speed: playback.speed(),
         is_hurried: inputs.is_hurried,
         is_lab: inputs.is_lab,
-        load: UsualLoad::of(&simulation.source),
+        load: UsualLoad::of(simulation.source.generated_load()),
     };
     let situation = Situation::of(world, context);
     // A dropped scenario speaks for itself until something happens in it, and again at its end.

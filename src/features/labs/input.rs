@@ -6,10 +6,10 @@ use bevy::prelude::*;
 use switchyard_cluster3d::camera::LookAt;
 use switchyard_controls::intent::{FullPage, LabIntent};
 use switchyard_engine::run_source::RunSource;
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_lessons::incident::{Incident, Ticket};
 use switchyard_lessons::lab::Lab;
 use switchyard_link::Display;
+use switchyard_sim::sizes::FIRST_MOMENT;
 
 use super::{DroppedLab, LabMessage, Labs, fetch};
 use crate::driver::{Simulation, StartRun};

@@ -39,7 +39,6 @@ pub mod scenario;
 pub mod scenario_file;
 mod service_edits;
 pub mod services;
-pub mod sizes;
 pub mod snapshot;
 pub mod source_request;
 pub mod teams;

@@ -5,13 +5,13 @@ use std::sync::Arc;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{Fleet, SimTime};
+use switchyard_sim::sizes::yard_of;
 use switchyard_sim::{Environment, LateStart, Scenario, World};
 use switchyard_traces::{Keep, read_text};
 use switchyard_workload::Workload;
 
 use crate::prepared::{Prepared, with_legacy_environment};
 use crate::run_source::{JobSource, RunSource};
-use crate::sizes::yard_of;
 
 impl RunSource {
     /// The contents of its files, or `None` if it has no files.

@@ -10,7 +10,7 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
 use switchyard_scheduler::Policy;
-use switchyard_sim::{Environment, Intervention, Scenario, WorkloadSource};
+use switchyard_sim::{Intervention, Scenario, WorkloadSource};
 use switchyard_traces::drop_assumed_cpus;
 use switchyard_workload::{Report, Workload};
 
@@ -19,8 +19,8 @@ use crate::import::FleetChoice;
 use crate::prepared::Prepared;
 use crate::recorded::History;
 use crate::resolve::start_with;
-use crate::sizes::{page_scenario, yard_scenario};
 use crate::{RunRequest, recorded};
+use switchyard_sim::sizes::{page_scenario, yard_scenario};
 
 /// The maximum total file size to read within one frame.
 const MOST_AT_ONCE: u64 = 512 << 10;
@@ -170,6 +170,12 @@ impl RunSource {
         Self::of_request(request, scenario, JobSource::Snapshot(files))
     }
 
+    /// The load in percent, if the jobs are generated for one.
+    pub fn generated_load(&self) -> Option<u32> {
+        let planned = self.planned.as_ref().filter(|planned| planned.files.trace.is_none())?;
+        Some(planned.plan.mix().load.max(1))
+    }
+
     pub fn site_files(&self) -> &[InputFile] {
         self.site.as_ref().map_or(&[], |site| &site.files)
     }
@@ -269,9 +275,4 @@ impl RunSource {
         }
         trace
     }
-}
-
-/// The start of time axes. For a snapshot, this is when it was taken, since nothing earlier is known.
-pub fn axis_begin(environment: &Environment) -> SimTime {
-    environment.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
 }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_engine::sizes::yard_of;
 use switchyard_settings::cluster_plan::ClusterPlan;
+use switchyard_sim::sizes::yard_of;
 use switchyard_sim::{Intervention, Scenario, Timing, World};
 use switchyard_workload::Workload;
 
@@ -70,7 +70,7 @@ mod tests {
 
     #[test]
     fn a_stored_run_is_restored_exactly() {
-        let (mut world, _) = World::from_scenario(&switchyard_engine::sizes::page_scenario(7), None).unwrap();
+        let (mut world, _) = World::from_scenario(&switchyard_sim::sizes::page_scenario(7), None).unwrap();
         world.run_until(SimTime::from_secs(300), u64::MAX);
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();

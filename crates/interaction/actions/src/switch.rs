@@ -1,6 +1,5 @@
 //! The settings that a visitor has asked for, which may not be committed yet.
 
-use switchyard_engine::run_source::RunSource;
 use switchyard_sim::World;
 
 /// What the Load slider reads before the visitor moves it, in percent.
@@ -11,14 +10,9 @@ impl UsualLoad {
     /// A trace has no stated load, so the slider is relative to its own rate.
     pub const OF_TRACE: UsualLoad = UsualLoad(100);
 
-    pub fn of(source: &RunSource) -> Self {
-        Self::generated(source).unwrap_or(Self::OF_TRACE)
-    }
-
-    /// The load of a generated workload.
-    pub fn generated(source: &RunSource) -> Option<Self> {
-        let planned = source.planned.as_ref().filter(|planned| planned.files.trace.is_none())?;
-        Some(UsualLoad(planned.plan.mix().load.max(1)))
+    /// `generated` is the load of the workload, if it was generated.
+    pub fn of(generated: Option<u32>) -> Self {
+        generated.map_or(Self::OF_TRACE, UsualLoad)
     }
 
     /// What the slider reads when jobs arrive at this percentage of the workload's own rate.

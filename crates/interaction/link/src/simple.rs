@@ -4,9 +4,9 @@
 //! download. `web/embed/hero.js` lists the same keys.
 
 use switchyard_actions::pace;
-use switchyard_engine::sizes::page_scenario;
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_settings::cluster_plan::ClusterPlan;
+use switchyard_sim::sizes::page_scenario;
 use switchyard_sim::{Intervention, Scenario, World};
 
 use super::nodes::Spelling;

@@ -9,9 +9,9 @@ use std::time::Instant;
 
 use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::run_source::RunSource;
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimDuration;
 use switchyard_settings::cluster_plan::ClusterPlan;
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_view::scene_builder::SceneBuilder;
 
 const SCENES: u32 = 1_000;

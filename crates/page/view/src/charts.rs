@@ -6,7 +6,6 @@ use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted, counted_are, grouped, percent, span, unit};
 use switchyard_drawing::{Area, Axis, Color, Dash, Line, LineChart, steps};
 use switchyard_engine::metric::Metric;
-use switchyard_engine::run_source::axis_begin;
 use switchyard_model::SimTime;
 use switchyard_sim::{Sample, World};
 
@@ -137,7 +136,7 @@ impl ChartsView {
     pub fn of(world: &World, newest: &World) -> Self {
         let (now, last) = (world.figures(), newest.figures());
         let all = world.units();
-        let begin = axis_begin(newest.environment());
+        let begin = newest.environment().axis_begin();
         let before = newest.samples().iter().take_while(|sample| sample.at < begin).count();
         // There is no use in having more points than pixels.
         let stride = (newest.samples().len() - before).div_ceil(POINTS).max(1);
@@ -294,7 +293,7 @@ impl ChartsView {
 
 /// Markers for all actions and their effects.
 pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
-    let begin = axis_begin(world.environment());
+    let begin = world.environment().axis_begin();
     let events = world.landmarks().iter().filter(|record| record.at >= begin);
     events
         .filter_map(|record| {

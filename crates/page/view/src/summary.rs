@@ -127,8 +127,7 @@ fn jobs_not_run(world: &World) -> Vec<String> {
 pub(crate) fn share_of_capacity(world: &World, time: ResourceTime) -> f64 {
     let started = world.cluster_state().jobs().values().filter(|record| record.attempt > 0);
     let first = started.map(|record| record.spec.submit).min().unwrap_or(SimTime::ZERO);
-    let period =
-        last_end(world).since(first.max(switchyard_engine::run_source::axis_begin(world.environment())));
+    let period = last_end(world).since(first.max(world.environment().axis_begin()));
     time.share_of(ResourceTime::of(world.units().into(), period))
 }
 

@@ -6,7 +6,6 @@ use switchyard_actions::events::{axis_mark, axis_words};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::{clock, day, span};
-use switchyard_engine::run_source::axis_begin;
 use switchyard_model::{SharedSort, SimTime};
 use switchyard_sim::{Command, Event, World};
 
@@ -72,7 +71,7 @@ pub struct TimelineView {
 impl TimelineView {
     pub fn of(time: &Timeline) -> Self {
         let newest = time.history().world();
-        let from = axis_begin(newest.environment());
+        let from = newest.environment().axis_begin();
         Self::over(time, from, from + end_of(SimTime::ZERO + newest.now().since(from)).since(SimTime::ZERO))
     }
 

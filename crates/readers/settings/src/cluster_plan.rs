@@ -11,12 +11,11 @@ use switchyard_model::{CollectTree, Reliability, Repair, SimDuration};
 use switchyard_queues::Team;
 use switchyard_scheduler::Conditions;
 use switchyard_workload::LoadScale;
+use switchyard_workload::generate::MOST_NODES;
 
 use crate::mix::{Mix, MixKind};
 use crate::{Defaults, FrontEnd, PolicySpec, RunSpec, Setting, duration, table, values};
 
-/// The largest cluster that the form generates.
-pub const MOST_NODES: u32 = 2_048;
 /// The nodes that trained Llama 3, with eight GPUs each.
 pub const LLAMA3_NODES: u32 = 2_048;
 pub const MOST_TEAMS: usize = 50;

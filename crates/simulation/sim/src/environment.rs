@@ -33,6 +33,11 @@ pub struct Environment {
 }
 
 impl Environment {
+    /// The start of time axes. For a snapshot, this is when it was taken, since nothing earlier is known.
+    pub fn axis_begin(&self) -> SimTime {
+        self.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
+    }
+
     /// Whether decisions take no time while nothing fails.
     pub const fn is_instant(&self) -> bool {
         self.instant || self.initial.is_some()

@@ -46,8 +46,8 @@ use switchyard_workload::Recipe;
 use crate::cluster::Cluster;
 use crate::resolve::{Parsed, SiteBuilder, start_with};
 use crate::run_source::{JobSource, RunSource};
-use crate::sizes::page_scenario;
 use crate::{ResolvedRun, RunRequest};
+use switchyard_sim::sizes::page_scenario;
 
 /// A plan as a link stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

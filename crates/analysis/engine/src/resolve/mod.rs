@@ -239,7 +239,7 @@ impl ResolvedRun {
     pub fn begins_at(&self) -> switchyard_model::SimTime {
         self.input_scenario
             .as_ref()
-            .map(|scenario| crate::run_source::axis_begin(&scenario.environment))
+            .map(|scenario| crate::run_source::scenario.environment.axis_begin())
             .unwrap_or_default()
     }
 

@@ -2,9 +2,10 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_engine::run_source::RunSource;
-use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_model::{NodeId, ReplicaId, SimTime};
+use switchyard_settings::cluster_plan::FIRST_SEED;
 use switchyard_sim::Command;
+use switchyard_sim::sizes::FIRST_MOMENT;
 
 use super::*;
 use crate::testing::{job, pass, world};

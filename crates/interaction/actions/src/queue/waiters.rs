@@ -309,7 +309,7 @@ mod tests {
     use super::*;
 
     fn yard_under(policy: &str) -> World {
-        let scenario = Scenario { policy: policy.into(), ..switchyard_engine::sizes::yard_scenario(None, 1) };
+        let scenario = Scenario { policy: policy.into(), ..switchyard_sim::sizes::yard_scenario(None, 1) };
         let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
         world.run_until(SimTime::from_secs(10_800), u64::MAX);
         world

@@ -11,8 +11,9 @@ use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::{Cut, Intent};
 use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
-use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
+use switchyard_settings::cluster_plan::FIRST_SEED;
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_sim::{Command, Endpoint, Sabotage, World};
 
 use super::glossary::{Tour, about_detail};

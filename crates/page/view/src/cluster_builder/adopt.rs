@@ -2,10 +2,11 @@
 
 use switchyard_engine::what_if::{Change, Question};
 use switchyard_scheduler::Policy;
-use switchyard_settings::cluster_plan::{ClusterPlan, MOST_NODES};
+use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_settings::mix::Mix;
 use switchyard_settings::{PolicySpec, table};
 use switchyard_workload::LoadScale;
+use switchyard_workload::generate::MOST_NODES;
 
 use super::{ClusterBuilder, FIRST_QUESTION, Stage, services};
 

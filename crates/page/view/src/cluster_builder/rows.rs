@@ -6,10 +6,11 @@ use switchyard_engine::what_if::words::{amount, rounded};
 use switchyard_fabric::Hardware;
 use switchyard_format::count;
 use switchyard_model::{Reliability, Repair, SimDuration};
-use switchyard_settings::cluster_plan::{DEFAULT_NODES, MOST_NODES, stored_key};
+use switchyard_settings::cluster_plan::{DEFAULT_NODES, stored_key};
 use switchyard_settings::mix::{Mix, MixKind};
 use switchyard_settings::pool::Pool;
 use switchyard_settings::{Setting, table, values};
+use switchyard_workload::generate::MOST_NODES;
 
 use super::view::sentence;
 use super::{CLUSTER_KEY, Choice, ClusterBuilder, FILES, Input, Row};

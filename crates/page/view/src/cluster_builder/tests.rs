@@ -1,9 +1,9 @@
 //! The form: what its fields and the visitor's files make of it.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_sim::{Command, Scenario, World};
 
 use super::*;

@@ -5,7 +5,7 @@ use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_controls::intent::Cut;
 use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
-use switchyard_engine::sizes::FIRST_MOMENT;
+use switchyard_sim::sizes::FIRST_MOMENT;
 
 use super::*;
 

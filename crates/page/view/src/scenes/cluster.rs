@@ -69,7 +69,7 @@ fn about(world: &World) -> String {
 }
 
 fn load(run: Run<'_>) -> Choice {
-    let (UsualLoad(own), about) = match UsualLoad::generated(run.source) {
+    let (UsualLoad(own), about) = match run.source.generated_load().map(UsualLoad) {
         Some(load) => (
             load,
             "The GPU time that new jobs need, compared with what the cluster has. Above 100%, the queue keeps growing.",

@@ -16,9 +16,9 @@ use switchyard_actions::kubernetes;
 use switchyard_actions::switch::UsualLoad;
 use switchyard_cluster3d::gap::Gap;
 pub(crate) use switchyard_cluster3d::queries::has_new_term;
-use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::faults::Fault;
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_sim::{Command, Intervention, Scenario, World};
 
 pub(crate) use self::blame::{Disruption, cut_off};

@@ -28,6 +28,9 @@ pub use recipe::{Pace, Recipe, RecipeError};
 pub use seed_lab::{SEED_LAB_GAP_SECS, seed_lab, seed_lab_v01};
 pub use yard::yard;
 
+/// The largest cluster that the page generates jobs for.
+pub const MOST_NODES: u32 = 2_048;
+
 /// A generator of workloads. A [`Recipe`] says how many jobs it shall make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Generator {

@@ -1,10 +1,10 @@
 //! The ready-made comparisons. Links name them, so their runs must not change.
 
 use switchyard_engine::run_source::{JobSource, RunSource};
-use switchyard_engine::sizes::page_scenario;
 use switchyard_model::FleetSpec;
 use switchyard_settings::mix::Mix;
 use switchyard_settings::values;
+use switchyard_sim::sizes::page_scenario;
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::LoadScale;
 

@@ -9,8 +9,8 @@ use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_engine::what_if::{Cluster, Jobs, Study};
 use switchyard_queues::Queues;
 use switchyard_settings::OF_CONF;
-use switchyard_settings::cluster_plan::MOST_NODES;
 use switchyard_sim::{Environment, Scenario, WorkloadSource, World};
+use switchyard_workload::generate::MOST_NODES;
 use switchyard_workload::{Workload, fleet_for};
 
 use super::{OTHER_WORKLOADS, Pair, Side};

@@ -7,7 +7,6 @@ mod scenes;
 
 use std::sync::Arc;
 
-use crate::harness::{Open, finished, pass, screen, until_entries};
 use check::assert_laid_out;
 use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_actions::queue::QueueFilter;
@@ -17,9 +16,12 @@ use switchyard_actions::timeline::Timeline;
 use switchyard_controls::intent::{Cut, Intent, JobIntent, LaneOf, Tab};
 use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
-use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_model::{NodeId, RackId, ReplicaId};
+use switchyard_settings::cluster_plan::FIRST_SEED;
+use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_sim::{Command, Sabotage, World};
+
+use crate::harness::{Open, finished, pass, screen, until_entries};
 
 fn first_screen() -> World {
     let mut world = RunSource::yard(None, FIRST_SEED).world().unwrap();

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use switchyard_model::{FleetSpec, JobSpec, SimDuration, SimTime};
-pub use switchyard_settings::cluster_plan::FIRST_SEED;
-use switchyard_settings::cluster_plan::MOST_NODES;
-use switchyard_sim::{Scenario, WorkloadSource};
+use switchyard_workload::generate::MOST_NODES;
 use switchyard_workload::{Generator, LoadScale, Recipe, Workload};
+
+use crate::{Scenario, WorkloadSource};
 
 /// The time at which the first screen opens, when all GPUs are busy and jobs are pending.
 pub const FIRST_MOMENT: SimTime = SimTime::from_secs(600);
@@ -87,16 +87,15 @@ fn fill(workload: &mut Workload, first: usize) {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use switchyard_sim::World;
-
     use super::*;
+    use crate::World;
 
     #[test]
     fn jobs_survive_five_minutes_without_the_control_plane() {
         let (mut world, _) = World::from_scenario(&page_scenario(5), None).unwrap();
         world.run_until(SimTime::from_secs(600), u64::MAX);
         for id in (0..3).map(switchyard_model::ReplicaId) {
-            world.apply(switchyard_sim::Command::CrashReplica(id)).unwrap();
+            world.apply(crate::Command::CrashReplica(id)).unwrap();
         }
         world.run_until(SimTime::from_secs(890), u64::MAX);
         assert!(world.busy_units() * 2 > world.units());
@@ -117,6 +116,7 @@ mod tests {
 
     #[test]
     fn forty_nodes_get_the_jobs_of_the_first_screen_and_have_a_shorter_queue() {
+        const FIRST_SEED: u64 = 56;
         let [usual, larger] = [page_scenario(FIRST_SEED), same_jobs_on(40, FIRST_SEED)].map(|scenario| {
             let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
             world.run_until(FIRST_MOMENT, u64::MAX);
