@@ -10,7 +10,7 @@ use switchyard_cluster3d::shapes::CurrentScene;
 use switchyard_controls::intent::{Intent, PresentIntent, Tab};
 use switchyard_controls::keymap::{Key, intent_of, key_of};
 use switchyard_view::embed::Controls;
-use switchyard_view::layout::stepping::{Direction, step_node, step_part, step_wire};
+use switchyard_view::layout::stepping::{Direction, Step, step_node, step_part, step_wire};
 
 use crate::app::InputSource;
 use crate::platform::gui::EguiContext;
@@ -152,8 +152,9 @@ fn read_keys(
                 'q' => step_part,
                 _ => step_wire,
             };
-            for intent in step(&scene.0, page.selected(), direction) {
-                intents.write(IntentMessage(intent));
+            if let Some(Step { open, select }) = step(&scene.0, page.selected(), direction) {
+                intents.write_batch(open.map(|node| IntentMessage(Intent::OpenNode(Some(node)))));
+                intents.write(IntentMessage(Intent::Select(Some(select))));
             }
         } else if let Some(intent) = key.and_then(intent_of) {
             intents.write(IntentMessage(intent));

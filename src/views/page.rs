@@ -2,12 +2,13 @@
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::commands::attributed;
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::camera::Projection;
 use switchyard_cluster3d::shapes::CurrentScene;
-use switchyard_controls::intent::{Coloring, Tab};
+use switchyard_controls::intent::Tab;
 use switchyard_controls::location::Location;
 use switchyard_panels::{PageView, TabView};
 use switchyard_view::action_bar::ActionBarView;

@@ -1,13 +1,13 @@
 //! Rebuilds the scene state when the world changes, or what the visitor is looking at.
 
 use bevy::prelude::*;
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::camera::{FreeRect, Orbit, Projection};
 use switchyard_cluster3d::cues::{FAST, is_hectic};
 use switchyard_cluster3d::render::quality::SLOW_FRAME_SECS;
 use switchyard_cluster3d::shapes::{CurrentScene, Hovered, ReducedMotion, Selected};
-use switchyard_controls::intent::Coloring;
 use switchyard_model::SimTime;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::chain::slide;

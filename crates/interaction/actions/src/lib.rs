@@ -7,6 +7,7 @@
 pub mod accounts;
 pub mod baseline;
 pub mod camera;
+pub mod coloring;
 pub mod commands;
 pub mod daemons;
 pub mod entry;

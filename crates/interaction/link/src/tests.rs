@@ -3,8 +3,9 @@
 #![allow(clippy::unwrap_used)]
 
 use proptest::prelude::*;
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
-use switchyard_controls::intent::{Coloring, FleetChoice};
+use switchyard_controls::intent::FleetChoice;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::{JobSource, RunSource};

@@ -1,6 +1,6 @@
 //! Job and term colors, shared by all views.
 
-use switchyard_controls::intent::Palette;
+use switchyard_actions::coloring::Palette;
 pub use switchyard_drawing::palette;
 
 /// Number of distinct account colors. Further accounts reuse them.

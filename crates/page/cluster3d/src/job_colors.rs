@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::accounts::{ADDED, Accounts, COLORS, INFERENCE};
-use switchyard_controls::intent::Coloring;
+use switchyard_actions::coloring::Coloring;
 use switchyard_model::{Job, JobId, SharedSort, SimTime};
 use switchyard_sim::{Event, JobRecord, JobState, Record, World};
 

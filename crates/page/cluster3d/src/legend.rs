@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use switchyard_actions::accounts::INFERENCE;
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
-use switchyard_controls::intent::Coloring;
 use switchyard_model::GpuFault;
 use switchyard_sim::World;
 

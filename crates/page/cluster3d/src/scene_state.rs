@@ -6,10 +6,10 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use switchyard_actions::coloring::Palette;
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::wires::Network;
-use switchyard_controls::intent::Palette;
 use switchyard_model::{GpuFault, JobId, Names, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Endpoint, Stall};
 

@@ -3,8 +3,9 @@
 use std::ops::RangeInclusive;
 
 use egui::{Rect, Response, Sense, Shape, Stroke, Ui, Vec2, pos2, vec2};
+use switchyard_actions::coloring::Palette;
 use switchyard_actions::mark::Mark;
-use switchyard_controls::intent::{Intent, Palette};
+use switchyard_controls::intent::Intent;
 use switchyard_drawing::{Axis, Canvas, Color, Plot, legend, time_step};
 use switchyard_view::charts::{Chart, ChartsView, Curve, TimeMark};
 

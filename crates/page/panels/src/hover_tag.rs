@@ -1,7 +1,7 @@
 //! The tooltip for the scene object under the pointer.
 
 use egui::{Color32, Context, FontId, Id, LayerId, Order, Rect, Stroke, Theme, Vec2, vec2};
-use switchyard_controls::intent::Palette;
+use switchyard_actions::coloring::Palette;
 
 use crate::control::text_size;
 use crate::html::{group, place_over_scene, text};

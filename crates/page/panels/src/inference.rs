@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use egui::{Align2, Id, Rect, Sense, Ui, Vec2, vec2};
 use switchyard_actions::accounts::TRAINING;
+use switchyard_actions::coloring::Palette;
 use switchyard_actions::mark::Mark;
-use switchyard_controls::intent::{Intent, Palette};
+use switchyard_controls::intent::Intent;
 use switchyard_controls::scenes::Scene;
 use switchyard_view::inference::{InferenceView, early_slider};
 use switchyard_view::scenes::Strip;

@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use egui::{Color32, Theme};
 use switchyard_actions::accounts::{ADDED, INFERENCE};
-use switchyard_controls::intent::Palette;
+use switchyard_actions::coloring::Palette;
 use switchyard_view::captions::Tone;
 
 use crate::colors::{self, palette};

@@ -57,7 +57,7 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
             ),
             story(&world, Context::of(&source.scenario, None))
                 .unwrap_or_else(|| {
-                    headline(&world, Controls::Full, switchyard_controls::intent::Coloring::Account, false)
+                    headline(&world, Controls::Full, switchyard_actions::coloring::Coloring::Account, false)
                 })
                 .text(),
             source.scenario.to_json(),

@@ -14,7 +14,7 @@ mod parts;
 
 use std::sync::Arc;
 
-pub use display::{Coloring, FullPage, LaneOf, MenuPlace, Palette, Tab};
+pub use display::{FullPage, LaneOf, MenuPlace, Tab};
 pub use parts::{
     BoardIntent, CheckIntent, ClusterBuilderIntent, CompareIntent, Download, ExportIntent, File,
     ForecastIntent, InvestigateIntent, LabIntent, PresentIntent, ScriptIntent, TeachIntent,
@@ -30,6 +30,7 @@ use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
 use crate::scenes::Scene;
 use switchyard_actions::baseline::Reference;
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::entry::EntryId;
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::operations::{Check, Failure};

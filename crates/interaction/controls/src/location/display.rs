@@ -1,16 +1,17 @@
 //! A location as a link stores it. Only links and intents name tools and the settings as tabs.
 
-use switchyard_model::NodeId;
-
-use super::transition::Step;
-use super::{Details, Layers, Location, Tool, Workspace};
-use crate::intent::{Coloring, LaneOf, Tab};
 use switchyard_actions::camera::Camera;
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::entry::EntryId;
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_actions::resolve::known;
 use switchyard_actions::thing::Thing;
+use switchyard_model::NodeId;
+
+use super::transition::Step;
+use super::{Details, Layers, Location, Tool, Workspace};
+use crate::intent::{LaneOf, Tab};
 
 /// How a link's run is shown. A field that is `None` takes its value from the lab, or from the format's default.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -13,11 +13,12 @@ use switchyard_model::Price;
 
 pub use self::admit::admit;
 use crate::intent::{
-    CheckIntent, ClusterBuilderIntent, Coloring, CompareIntent, ExportIntent, FleetChoice, ForecastIntent,
+    CheckIntent, ClusterBuilderIntent, CompareIntent, ExportIntent, FleetChoice, ForecastIntent,
     ImportIntent, LabIntent, LaneOf, PresentIntent, RaftIntent, ScriptIntent, TeachIntent,
 };
 use crate::location::Navigate;
 use switchyard_actions::baseline::Reference;
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::operations::Check;
 use switchyard_actions::queue::{Column, QueueFilter};

@@ -39,7 +39,7 @@ allowed! {
     OpenTab(intent::Tab),
     CloseDetails,
     GanttBy(intent::LaneOf),
-    ColourBy(intent::Coloring),
+    ColourBy(switchyard_actions::coloring::Coloring),
     TakePen(Option<intent::CutDirection>),
     OpenMenu,
     CloseBaseline,

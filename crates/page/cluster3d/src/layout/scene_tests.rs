@@ -5,14 +5,13 @@ use glam::{Vec2, vec2};
 use switchyard_actions::testing::{job, world};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::rack_name;
-use switchyard_controls::intent::Intent;
 use switchyard_fabric::Part;
 use switchyard_model::{JobId, NodeId, RackId};
 
 use super::hall::{Hall, camera_reach};
 use super::projection::Projection;
 use super::racks::placed_racks;
-use super::stepping::{Direction, step_node, step_part};
+use super::stepping::{Direction, Step, step_node, step_part};
 use super::symbols::SymbolNames;
 use super::{home, labels, lane, parts, pick, services};
 use crate::legend::team_of;
@@ -132,15 +131,13 @@ fn nvl72_racks_are_named_and_the_spine_is_in_sight() {
 #[test]
 fn keys_reach_every_part_and_wrap_around() {
     let scene = nvl72(32);
-    assert_eq!(step_node(&scene, None, Direction::Backward), [Intent::Select(Some(Thing::Node(NodeId(31))))]);
-    let next = |thing: &Thing| match step_part(&scene, Some(*thing), Direction::Forward).pop() {
-        Some(Intent::Select(next)) => next,
-        _ => None,
-    };
+    let last = Step { open: None, select: Thing::Node(NodeId(31)) };
+    assert_eq!(step_node(&scene, None, Direction::Backward), Some(last));
+    let next = |thing: &Thing| Some(step_part(&scene, Some(*thing), Direction::Forward)?.select);
     let parts: Vec<_> =
         std::iter::successors(next(&Thing::Node(NodeId(18))), next).take(3 * 4 + 18 + 1).collect();
     assert_eq!(parts[29..], [Thing::Part(Part::NvSwitch(NodeId(18), 17)), parts[0]]);
-    assert_eq!(step_part(&SceneState::default(), None, Direction::Forward), []);
+    assert_eq!(step_part(&SceneState::default(), None, Direction::Forward), None);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The colors of the scene follow the theme, what colors stand for, and the host page.
 
 use bevy::prelude::*;
-use switchyard_controls::intent::Palette;
+use switchyard_actions::coloring::Palette;
 use switchyard_drawing::palette::BACKGROUND;
 
 use super::Drawing;

@@ -5,7 +5,7 @@ mod step;
 mod strip;
 
 use egui::Context;
-use switchyard_controls::intent::Palette;
+use switchyard_actions::coloring::Palette;
 use switchyard_view::cards::Cards;
 
 use crate::html::{self, Region, Slot, group};

@@ -3,14 +3,14 @@
 mod screen;
 
 use egui::{Color32, FontFamily, Rect, Theme, Ui};
-use switchyard_controls::intent::Palette;
+use screen::Fonts;
+use switchyard_actions::coloring::Palette;
 use switchyard_drawing::{Canvas, Color};
 
 use crate::control::SMALLEST_TEXT;
 use crate::fonts::{MEDIUM, STRONG};
 use crate::html::Painting;
 use crate::ui_colors::{UiColors, ink_on};
-use screen::Fonts;
 
 fn fonts() -> Fonts {
     Fonts { plain: FontFamily::Name(MEDIUM.into()), bold: FontFamily::Name(STRONG.into()), smallest: 0.0 }

@@ -1,8 +1,9 @@
 //! The header's menu. A phone's has Learn, Details and the cluster's settings in place of Present and Shortcuts.
 
 use egui::{Context, Theme};
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::words::capitalised;
-use switchyard_controls::intent::{Coloring, Intent, LabIntent};
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_engine::VERSION;
 use switchyard_view::scenes::Button;
 

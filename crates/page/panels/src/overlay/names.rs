@@ -1,8 +1,8 @@
 //! The names that have a fixed place in the scene. One that has no room is left out.
 
 use egui::{Align, Align2, Color32, FontId, Painter, Pos2, Rect, Stroke, pos2, vec2};
+use switchyard_actions::coloring::Palette;
 use switchyard_actions::mark::Mark;
-use switchyard_controls::intent::Palette;
 use switchyard_view::layout::inscriptions::{Ink, Inscription};
 use switchyard_view::layout::labels::{LabelKind, Surface};
 use switchyard_view::scene_state::Health;

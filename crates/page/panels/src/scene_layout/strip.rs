@@ -1,8 +1,9 @@
 //! The card below the cluster: a chart, its steppers, and the leading number if that has no column.
 
 use egui::{Align2, Context, CursorIcon, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::words::minute;
-use switchyard_controls::intent::{Coloring, Intent};
+use switchyard_controls::intent::Intent;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::scenes::{Choice, Strip, StripButton};
 

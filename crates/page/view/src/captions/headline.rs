@@ -1,9 +1,10 @@
 //! The caption before anything has been done: it says what the page is.
 
+use switchyard_actions::coloring::Coloring;
 use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_actions::words::{counted, counted_are, grouped, node_name, unit};
-use switchyard_controls::intent::{Coloring, Intent};
+use switchyard_controls::intent::Intent;
 use switchyard_model::{NodeId, Reliability, SimDuration};
 use switchyard_settings::cluster_plan::LLAMA3_NODES;
 use switchyard_sim::World;

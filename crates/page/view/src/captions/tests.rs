@@ -245,7 +245,7 @@ fn titles_of_the_four_actions_are_short() {
     let mut first = RunSource::yard(None, FIRST_SEED).world().unwrap();
     first.run_until(FIRST_MOMENT, u64::MAX);
     assert!(
-        headline(&first, Controls::Full, switchyard_controls::intent::Coloring::Account, false).title.len()
+        headline(&first, Controls::Full, switchyard_actions::coloring::Coloring::Account, false).title.len()
             <= 60
     );
     for intent in [Intent::KillNode, Intent::KillLeader, Intent::PartitionNetwork, Intent::ToggleBackfill] {

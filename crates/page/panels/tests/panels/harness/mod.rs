@@ -233,7 +233,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     Screen {
         view,
         caption: caption.unwrap_or_else(|| {
-            headline(world, Controls::Full, switchyard_controls::intent::Coloring::Account, false)
+            headline(world, Controls::Full, switchyard_actions::coloring::Coloring::Account, false)
         }),
     }
 }
