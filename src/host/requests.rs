@@ -1,10 +1,11 @@
 //! Carries out a host page's requests, one at a time, and reports to it. `web/shell/messages.mjs` checks and queues them.
 
 use bevy::prelude::*;
+use switchyard_actions::host::{EventCursor, PageState, State as HostState};
 use switchyard_cluster3d::shapes::Selected;
 use switchyard_controls::intent::Intent;
 use switchyard_sim::World as SimWorld;
-use switchyard_view::host::{EventCursor, PageState, Refusal, Request, State as HostState};
+use switchyard_view::host::{Refusal, Request};
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;

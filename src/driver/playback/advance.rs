@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
+use switchyard_cluster3d::slow_motion::next_fault;
 use switchyard_sim::{Progress, World};
-use switchyard_view::slow_motion::next_fault;
 
 use crate::app::PageVisible;
 use crate::driver::capture::Capture;

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use bevy::prelude::*;
+use switchyard_cluster3d::slow_motion::SlowMotion;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::captions::Lifetime;
-use switchyard_view::slow_motion::SlowMotion;
 
 use crate::driver::Simulation;
 

@@ -7,9 +7,9 @@ mod transport;
 use std::ops::Range;
 
 use switchyard_cluster3d::scene_builder::MESSAGES_UP_TO;
+use switchyard_cluster3d::slow_motion::SlowMotion;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
-use switchyard_view::slow_motion::SlowMotion;
 
 pub(super) use self::advance::advance;
 use self::limits::{SpeedLimit, SpeedLimits};

@@ -1,6 +1,6 @@
 // Keeps the open assignment in the page's address, so that a bookmark returns to it.
 
-/** As in crates/interaction/link/src/limits.rs. */
+/** As in crates/simulation/actions/src/fragment/mod.rs. */
 export const MOST_CHARACTERS = 32_000;
 
 let carried = '';

@@ -13,6 +13,8 @@ pub mod daemons;
 pub mod entry;
 pub mod events;
 pub mod fault_display;
+pub mod fragment;
+pub mod host;
 pub mod inference;
 pub mod intent_error;
 pub mod kubernetes;

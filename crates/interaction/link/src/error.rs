@@ -37,14 +37,17 @@ pub enum LinkError {
 impl LinkError {
     pub(super) fn rejected(at: SimTime, reason: &str) -> Self {
         let reason = shortened(reason.trim_end_matches('.'), CAUSE_CHARS);
-        let error = format!("its action at {} s was rejected ({reason})", crate::values::moment_text(at));
+        let error = format!(
+            "its action at {} s was rejected ({reason})",
+            switchyard_actions::fragment::moment_text(at)
+        );
         LinkError::Action { at, reason: Some(reason), error: Box::new(error.into()) }
     }
 
     /// Adds the time of an action that can't be read, if it has one.
     pub(super) fn in_action(self) -> Self {
         let LinkError::Value { found, .. } = &self else { return self };
-        match found.split_once(':').and_then(|(at, _)| crate::values::moment(at)) {
+        match found.split_once(':').and_then(|(at, _)| switchyard_actions::fragment::moment(at)) {
             Some(at) => LinkError::Action { at, reason: None, error: Box::new(self) },
             None => self,
         }

@@ -27,7 +27,6 @@ mod samples;
 mod scene_tests;
 mod scripts;
 mod share;
-mod simple;
 #[cfg(test)]
 mod tests;
 mod values;
@@ -36,7 +35,7 @@ mod write;
 use std::sync::Arc;
 
 pub use error::LinkError;
-pub use limits::{LAST_MOMENT, LEASES, MOST_CHARS};
+pub use limits::LEASES;
 pub use nodes::Nodes;
 pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};
@@ -46,9 +45,9 @@ pub use positions::Positions;
 pub use released::implied_scene;
 pub use samples::SAMPLE_SNAPSHOT;
 pub use share::report;
-pub use simple::SimpleLink;
 use switchyard_actions::baseline::{Swap, visitor_acts};
 pub use switchyard_actions::camera::Camera;
+use switchyard_actions::fragment::SPEED;
 use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_actions::timeline::Timeline;
 use switchyard_controls::intent::{FullPage, Intent};
@@ -61,13 +60,6 @@ use switchyard_lessons::lab::{Move, Session};
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, Scenario};
 pub use write::Writer;
-
-/// The default playback speed. Like all defaults here, it is part of the link format, and doesn't follow the
-/// page's default.
-pub const SPEED: f64 = 60.0;
-
-/// The format that is written. Format 1 only differs in how it spells nodes.
-const FORMAT: u64 = 2;
 
 /// A parsed link. A field that is `None` takes its value from the lab, or from the format's default.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -4,9 +4,9 @@
 //! They bound the work that can't be split across frames. Old links must keep working, so a limit may be
 //! raised but never lowered.
 
+use switchyard_actions::fragment::LAST_MOMENT;
 use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::{Lab, Move};
-use switchyard_model::SimTime;
 use switchyard_settings::cluster_plan::DEFAULT_NODES;
 use switchyard_sim::{Command, End, Environment, LinkParameter, Scenario, WorkloadSource};
 use switchyard_workload::{Recipe, fleet_for};
@@ -14,12 +14,9 @@ use switchyard_workload::{Recipe, fleet_for};
 use super::LinkError::{self, Limit};
 use super::{Base, Link};
 
-pub const MOST_CHARS: usize = 32_000;
 pub(super) const TOO_LONG: LinkError = Limit("more than 32,000 characters");
 pub(super) const MOST_INFLATED: usize = 256 * 1024;
 pub(super) const TOO_LARGE: LinkError = Limit("more than 256 KiB of data");
-/// Ten years: longer than any trace, and still exact to the microsecond as a number of seconds.
-pub const LAST_MOMENT: SimTime = SimTime::from_secs(3_650 * 86_400);
 /// The shortest and the longest node timeout, in seconds.
 pub const LEASES: std::ops::RangeInclusive<u64> = 11..=86_400;
 pub(super) const MOST_NODES: u64 = 2_048;

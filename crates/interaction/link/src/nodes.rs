@@ -4,10 +4,11 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::fragment::{Spelling, act, items, to_json};
 use switchyard_model::{Fleet, SharedSort};
-use switchyard_sim::{Command, node_names};
+use switchyard_sim::node_names;
 
-use super::values::{act, items, lab_move, shortest, text_of, to_json, value_of};
+use super::values::lab_move;
 use super::{Link, LinkError};
 
 /// What a link knows about the names of its nodes.
@@ -31,34 +32,6 @@ impl PartialEq for Nodes {
     }
 }
 
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Spelling<'a> {
-    /// `n` followed by the node's index, as in format 1 and in submissions.
-    Stored,
-    /// The node's name, or its plain index if the cluster is unknown.
-    Names(Option<&'a Fleet>),
-}
-
-impl Spelling<'_> {
-    pub(super) fn read(self, text: &str) -> Option<Command> {
-        match self {
-            Spelling::Stored => value_of(text),
-            Spelling::Names(fleet) => {
-                serde_json::from_str(&node_names::with_indexes(&to_json(text), fleet).ok()?).ok()
-            }
-        }
-    }
-
-    pub(super) fn write(self, command: &Command) -> String {
-        match self {
-            Spelling::Stored => text_of(command),
-            Spelling::Names(fleet) => {
-                shortest(node_names::with_names(&serde_json::to_string(command).unwrap_or_default(), fleet))
-            }
-        }
-    }
-}
-
 impl Link {
     /// Looks up the nodes that the link names. Until then, its commands may have the wrong ones.
     ///
@@ -74,7 +47,7 @@ impl Link {
                 let (time, command) = item.split_once(':').unwrap_or_default();
                 let problem = node_names::with_indexes(&to_json(command), Some(fleet)).err();
                 LinkError::rejected(
-                    super::values::moment(time).unwrap_or_default(),
+                    switchyard_actions::fragment::moment(time).unwrap_or_default(),
                     &problem.unwrap_or_default(),
                 )
             };

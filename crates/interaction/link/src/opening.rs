@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 
 use switchyard_actions::baseline::{Swap, visitor_acts};
+use switchyard_actions::fragment::SPEED;
 use switchyard_actions::timeline::{Timeline, is_flooded};
 use switchyard_actions::twin::Twin;
 use switchyard_actions::words::span;
@@ -15,7 +16,7 @@ use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, Intervention, LateStart};
 
-use super::{Camera, Display, Files, Link, LinkError, Positions, SPEED, implied_scene};
+use super::{Camera, Display, Files, Link, LinkError, Positions, implied_scene};
 
 const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages in flight");
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::fragment::{SEED, YARD_OPENS_AT};
 use switchyard_controls::intent::FleetChoice;
 use switchyard_controls::scenes::{OpenScene, SceneKeys, SceneRun};
 use switchyard_engine::cluster_builder::Planned;
@@ -21,10 +22,8 @@ use super::released::is_shorthand;
 
 // The link format's defaults for the sample cluster and traces. They must not change with the first screen.
 pub(super) const NODES: u32 = 32;
-pub(super) const SEED: u64 = 56;
 const LEASE_SECS: u64 = 300;
 const POLICY: &str = "easy-machine";
-pub(super) const YARD_OPENS_AT: SimTime = SimTime::from_secs(600);
 
 #[derive(Clone, Debug)]
 pub enum Base {

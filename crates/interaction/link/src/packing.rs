@@ -4,16 +4,10 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
+use switchyard_actions::fragment::{MOST_CHARS, Pairs, pairs};
 
 use super::LinkError;
-use super::limits::{MOST_CHARS, MOST_INFLATED, TOO_LARGE, TOO_LONG};
-
-/// Key-value pairs in their original order.
-pub(super) type Pairs = Vec<(String, String)>;
-
-pub(super) fn pairs(text: &str) -> Pairs {
-    form_urlencoded::parse(text.as_bytes()).into_owned().collect()
-}
+use super::limits::{MOST_INFLATED, TOO_LARGE, TOO_LONG};
 
 /// Parses a fragment or a whole URL, undoing the changes that email and chat apps make.
 pub(super) fn repaired_pairs(text: &str) -> Result<Pairs, LinkError> {

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::fragment::{MOST_CHARS, Spelling};
 use switchyard_lessons::lab::{Lab, Move};
 
-use super::limits::{self, MOST_CHARS, MOST_INFLATED, TOO_LARGE, TOO_LONG};
-use super::nodes::Spelling;
+use super::limits::{self, MOST_INFLATED, TOO_LARGE, TOO_LONG};
 use super::packing::{deflate, inflate, repaired_pairs};
 use super::values::{lab_move, move_text};
 use super::{Base, Link, LinkError, Origin};

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 use serde_json::json;
+use switchyard_actions::fragment::{SPEED, pairs};
 use switchyard_actions::timeline::Timeline;
 use switchyard_controls::intent::FleetChoice;
 use switchyard_engine::import::Import;
@@ -12,8 +13,8 @@ use switchyard_sim::Command;
 use switchyard_test_data::{MARKER, marked};
 use switchyard_view::cluster_builder::ClusterBuilder;
 
-use crate::packing::{inflate, pairs};
-use crate::{Files, Link, Opening, Origin, SPEED, Writer, report};
+use crate::packing::inflate;
+use crate::{Files, Link, Opening, Origin, Writer, report};
 
 const SNAPSHOT: &str = "# switchyard-snapshot 1 Time=1773146400 Zone=+0000
 [partitions]

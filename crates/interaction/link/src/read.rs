@@ -4,6 +4,7 @@
 use std::sync::{Arc, LazyLock};
 
 use switchyard_actions::entry::EntryId;
+use switchyard_actions::fragment::{FORMAT, Pairs, Spelling, act, items, moment, number, pairs, value_of};
 use switchyard_actions::pace;
 use switchyard_controls::scenes::{Scene, SceneKeys, SceneRun};
 use switchyard_engine::cluster_builder::{FileChecksums, PlanFiles, Planned};
@@ -17,13 +18,12 @@ use switchyard_settings::cluster_plan::{ClusterPlan, stored_key};
 use switchyard_settings::{FrontEnd, Setting, table};
 use switchyard_sim::Scenario;
 
-use super::nodes::Spelling;
 use super::origin::NODES;
-use super::packing::{Pairs, inflate, pairs, repaired_pairs};
+use super::packing::{inflate, repaired_pairs};
 use super::released::is_shorthand;
-use super::values::{act, camera, items, lab_move, moment, number, seconds, value_of, whole};
+use super::values::{camera, lab_move, seconds, whole};
 use super::{
-    Base, Compared, Display, FORMAT, ForecastQuestion, Link, LinkError, Machines, Moment, Nodes, Origin,
+    Base, Compared, Display, ForecastQuestion, Link, LinkError, Machines, Moment, Nodes, Origin,
     Presentation, limits,
 };
 

@@ -1,10 +1,10 @@
 //! The Share dialog's description of a link, and its report. Neither names a trace or its users, accounts or
 //! nodes.
 
+use switchyard_actions::fragment::Spelling;
 use switchyard_actions::words::{clock_millis, counted, day, percent, span, unit};
 use switchyard_sim::{Command, World};
 
-use super::nodes::Spelling;
 use super::{Base, Origin};
 
 /// The maximum number of interventions listed in a report. The link still has all of them.

@@ -4,6 +4,7 @@
 
 use proptest::prelude::*;
 use switchyard_actions::coloring::Coloring;
+use switchyard_actions::fragment::{LAST_MOMENT, moment, moment_text};
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_controls::intent::FleetChoice;
 use switchyard_engine::compare::Subject;
@@ -124,7 +125,7 @@ proptest! {
     #[test]
     fn every_moment_is_exact(micros in 0..=LAST_MOMENT.as_micros()) {
         let at = SimTime::from_micros(micros);
-        prop_assert_eq!(values::moment(&values::moment_text(at)), Some(at));
+        prop_assert_eq!(moment(&moment_text(at)), Some(at));
     }
 
     #[test]

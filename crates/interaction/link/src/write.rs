@@ -28,13 +28,14 @@
 //!   latency delays starts, and `slurm.conf` supplies only nodes and scheduler.
 //! - **`z`:** Keys whose values exceed 200 characters or need escaping, as zlib in base64url. Keys outside `z` win.
 
+use switchyard_actions::fragment::{FORMAT, MOST_CHARS, act_text, is_plain, moment_text, text_of};
 use switchyard_engine::what_if::Question;
 
-use super::limits::{self, MOST_CHARS, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, TOO_LONG};
+use super::limits::{self, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, TOO_LONG};
 use super::origin::NODES;
 use super::packing::deflate;
-use super::values::{act_text, camera_text, is_plain, moment_text, move_text, text_of};
-use super::{Base, Compared, FORMAT, ForecastQuestion, Link, LinkError, Machines, Nodes};
+use super::values::{camera_text, move_text};
+use super::{Base, Compared, ForecastQuestion, Link, LinkError, Machines, Nodes};
 
 /// A longer value is compressed.
 const READABLE_CHARS: usize = 200;

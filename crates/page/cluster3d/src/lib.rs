@@ -19,6 +19,7 @@ pub mod scene_builder;
 pub mod scene_hardware;
 pub mod scene_state;
 pub mod services;
+pub mod slow_motion;
 pub mod staging;
 pub mod words;
 

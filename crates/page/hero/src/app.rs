@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use bevy::prelude::*;
+use switchyard_actions::fragment::SimpleLink;
 use switchyard_actions::resolve::node_to_kill;
 use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::camera::Projection;
@@ -11,7 +12,6 @@ use switchyard_cluster3d::hero::{Hero, Message, victim_at, within_margins};
 use switchyard_cluster3d::render::quality::{Governor, Quality};
 use switchyard_cluster3d::render::{Gl, Picture, ScenePainter};
 use switchyard_cluster3d::shapes::{CurrentScene, Flights, ReducedMotion, Style};
-use switchyard_link::SimpleLink;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::WebGl2RenderingContext;
 

@@ -1,13 +1,13 @@
 //! The hero's run. It only moves forward, so it keeps no history.
 
+use switchyard_actions::fragment::SimpleLink;
+use switchyard_actions::host::{EventCursor, PageState, State};
 use switchyard_actions::pace;
 use switchyard_actions::resolve::power;
 use switchyard_actions::thing::Thing;
-use switchyard_link::SimpleLink;
+use switchyard_cluster3d::slow_motion::SlowMotion;
 use switchyard_model::SimDuration;
 use switchyard_sim::{Progress, World};
-use switchyard_view::host::{EventCursor, PageState, State};
-use switchyard_view::slow_motion::SlowMotion;
 
 /// A longer frame counts as this long.
 const LONGEST_FRAME_SECS: f64 = 0.1;

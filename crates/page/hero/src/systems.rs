@@ -3,12 +3,12 @@
 // Bevy's derives don't find a dependency that is limited to one target.
 use bevy::ecs as bevy_ecs;
 use bevy::prelude::*;
+use switchyard_actions::fragment::SimpleLink;
 use switchyard_cluster3d::camera::{self, Aiming};
 use switchyard_cluster3d::cues::Cues;
 use switchyard_cluster3d::hero::Hero;
 use switchyard_cluster3d::scene_builder::{MESSAGES_UP_TO, SceneBuilder};
 use switchyard_cluster3d::shapes::{self, CurrentScene, Drawing};
-use switchyard_link::SimpleLink;
 
 use crate::run::Run;
 

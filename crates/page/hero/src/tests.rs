@@ -2,8 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use serde_json::Value;
+use switchyard_actions::fragment::SimpleLink;
 use switchyard_actions::thing::Thing;
-use switchyard_link::{Files, Link, Opening, SimpleLink};
+use switchyard_link::{Files, Link, Opening};
 use switchyard_model::NodeId;
 
 use crate::run::Run;

@@ -49,7 +49,6 @@ pub mod scene_notes;
 pub mod scenes;
 pub mod script;
 pub mod situation;
-pub mod slow_motion;
 pub mod staging;
 mod status;
 pub mod summary;

@@ -8,6 +8,7 @@ use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_actions::resolve::{Action, IntentContext, usual_side};
 use switchyard_actions::testing::{job, pass, scenario, world};
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::slow_motion::SlowMotion;
 use switchyard_controls::intent::{Cut, Intent};
 use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
@@ -24,7 +25,6 @@ use crate::layout::home::home;
 use crate::layout::projection::Projection;
 use crate::scene_builder::SceneBuilder;
 use crate::situation::Context;
-use crate::slow_motion::SlowMotion;
 
 fn told_beside(world: &World, baseline: Option<&BaselineView>) -> Caption {
     story(world, Context::of(&scenario(), baseline)).unwrap()

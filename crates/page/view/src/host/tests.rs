@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 use serde_json::{Value, json};
+use switchyard_actions::host::{EventCursor, PageState, State};
 use switchyard_actions::testing::{job, pass, world};
 use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;

@@ -1,9 +1,10 @@
 //! Payloads of the `event` messages sent to the host page.
 
 use serde::Serialize;
-use switchyard_actions::events::sentence;
 use switchyard_model::JobId;
 use switchyard_sim::{Event, World};
+
+use crate::events::sentence;
 
 const MOST_AT_ONCE: usize = 20;
 

@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use serde::Serialize;
-use switchyard_actions::policy::policy_wanted;
-use switchyard_actions::queue::{Waiter, Waiters};
-use switchyard_actions::switch::backfill_wanted;
-use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, Outcome, SimTime};
 use switchyard_sim::{JobState, World};
+
+use crate::policy::policy_wanted;
+use crate::queue::{Waiter, Waiters};
+use crate::switch::backfill_wanted;
+use crate::thing::Thing;
 
 const QUEUE_TOLD: usize = 20;
 

@@ -1,22 +1,21 @@
 //! Links to the first screen's cluster, in which only nodes and replicas were killed and restarted.
 //!
-//! The hero reads and writes just these, because [`Link`](super::Link) would add the settings, labs and trace readers to its
+//! The hero reads and writes just these, because a full link would add the settings, labs and trace readers to its
 //! download. `web/embed/hero.js` lists the same keys.
 
-use switchyard_actions::pace;
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::sizes::page_scenario;
 use switchyard_sim::{Intervention, Scenario, World};
 
-use super::nodes::Spelling;
-use super::origin::{SEED, YARD_OPENS_AT};
-use super::packing::pairs;
-use super::values::{act, act_text, items, moment, moment_text, number};
-use super::{FORMAT, MOST_CHARS, SPEED};
+use super::{
+    FORMAT, MOST_CHARS, SEED, SPEED, Spelling, YARD_OPENS_AT, act, act_text, items, moment, moment_text,
+    number, pairs,
+};
+use crate::pace;
 
-/// The latest time that a simple link can open. The run is computed in one go, so a later moment is left to an
-/// [`Opening`](super::Opening).
+/// The latest time that a simple link can open. The run is computed in one go, so a later moment is left to the
+/// page.
 const LATEST: SimTime = SimTime::from_secs(12 * 3_600);
 
 #[derive(Clone, Debug)]

@@ -10,7 +10,7 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, MessageKind, World};
 
 use crate::log_conflict::{LogConflict, REPLACEMENT_SHOWN};
-use crate::situation::has_new_term;
+use crate::queries::has_new_term;
 
 /// A beat lasts a little longer than it takes to read a caption of 16 words.
 const BEAT_SECS: f64 = 4.4;
