@@ -1,7 +1,7 @@
 //! Any bytes as a scenario. One that can run must be readable after it is saved, and must run its first events without a panic.
 #![no_main]
 
-use switchyard_engine::scenario_file;
+use switchyard_runs::scenario_file;
 use switchyard_sim::Scenario;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

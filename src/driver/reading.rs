@@ -1,8 +1,8 @@
 //! Has a worker read files, and receives its jobs a few at a time so that frames stay short.
 
-use switchyard_engine::import::{Answer, Reader, Receiver, Request};
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::Error;
+use switchyard_runs::import::{Answer, Reader, Receiver, Request};
+use switchyard_runs::run_source::RunSource;
 use switchyard_view::import::progress_label;
 
 use crate::platform::browser::Browser;

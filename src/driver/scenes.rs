@@ -6,9 +6,9 @@ use switchyard_controls::page_command::PageCommand;
 use switchyard_controls::scenes::{
     Driver, JobPalette, OpenScene, Response, Scene, SceneRun, SceneSession, Steps, Worlds,
 };
-use switchyard_engine::run_source::RunSource;
 use switchyard_link::implied_scene;
 use switchyard_model::SimTime;
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::{Command, World as SimWorld};
 
 use super::{Simulation, new_run};

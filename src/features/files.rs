@@ -7,8 +7,8 @@ use std::time::Duration;
 use bevy::prelude::*;
 use switchyard_controls::intent::{FullPage, ImportIntent};
 use switchyard_controls::location::Navigate;
-use switchyard_engine::import::{Answer, Request};
 use switchyard_inputs::input_file::base_name;
+use switchyard_runs::import::{Answer, Request};
 use switchyard_view::import::{Preview, PreviewCluster};
 use switchyard_view::scenes::files::FilesScene;
 

@@ -128,7 +128,7 @@ fn exported(view: &CheckView) -> Value {
     match (view.progress, &view.problem, &view.results) {
         (None, Some(problem), _) => json!({ "stage": "stopped", "words": problem }),
         (None, None, Some(results)) => {
-            json!({ "stage": "done", "words": results.headline, "fit": results.fit.map(switchyard_engine::recorded::Fit::name) })
+            json!({ "stage": "done", "words": results.headline, "fit": results.fit.map(switchyard_runs::recorded::Fit::name) })
         }
         _ => json!({ "stage": "running" }),
     }

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use bevy::prelude::*;
 use switchyard_actions::events::sentence;
 use switchyard_actions::saved_run::SavedRun;
-use switchyard_engine::run_source::JobSource;
+use switchyard_runs::run_source::JobSource;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;

@@ -2,7 +2,7 @@
 
 use std::marker::PhantomData;
 
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::run_source::RunSource;
 use switchyard_worker::{Service, json, parse};
 
 use crate::platform::browser::{Browser, WorkerPort};

@@ -6,9 +6,9 @@ use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
 
 use serde_json::Value;
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_panels::system_text::TextImage;
+use switchyard_runs::run_source::RunSource;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_worker::{Module, Output, Server, json};
 

@@ -1,9 +1,9 @@
 //! The workload of a visit without a link, whose queue only changes much when the visitor does something.
 
 use switchyard_controls::scenes::Scene;
-use switchyard_engine::run_source::RunSource;
 use switchyard_link::{Files, Link};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_sim::{Command, World};
 

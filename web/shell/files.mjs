@@ -9,7 +9,7 @@ import { store } from './stored.mjs';
 
 /** @typedef {{ name: string, file: File }} Named a file with its path from the folder that was chosen */
 
-// As in crates/readers/inputs/src/input_file.rs and crates/analysis/engine/src/import/mod.rs.
+// As in crates/readers/inputs/src/input_file.rs and crates/analysis/runs/src/import/mod.rs.
 const MOST_BYTES = 256 * 2 ** 20;
 const MOST_IN_PAGE = 8_000_000;
 const MOST_FILES = 200;

@@ -67,7 +67,7 @@ macro_rules! from_setup {
 }
 
 from_setup!(
-    switchyard_engine::replay::Error,
+    switchyard_runs::replay::Error,
     switchyard_inputs::site_files::SiteError,
     switchyard_fabric::HardwareError,
     switchyard_forecast::ForecastError,

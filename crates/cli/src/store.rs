@@ -2,7 +2,7 @@
 
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
-use switchyard_engine::fleet;
+use switchyard_runs::fleet;
 use switchyard_traces::{WriteFormat, write};
 use switchyard_workload::Workload;
 

@@ -12,13 +12,14 @@ use std::sync::{Arc, OnceLock};
 use serde::Serialize;
 use serde_json::Value;
 use switchyard_engine::compare::{self, Compare, Runs};
+use switchyard_engine::comparison;
 use switchyard_engine::comparison::Row;
 use switchyard_engine::metric::Metric;
-use switchyard_engine::resolve::Files;
 use switchyard_engine::verdict::Verdict;
-use switchyard_engine::{RunRequest, comparison};
 use switchyard_inputs::options::{InputArgs, ReplicateArgs};
 use switchyard_inputs::pool::Pool;
+use switchyard_runs::RunRequest;
+use switchyard_runs::resolve::Files;
 use switchyard_settings::{FrontEnd, PolicySpec, Variant, list};
 
 use crate::options::Options;

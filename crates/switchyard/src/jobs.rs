@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_engine::RunRequest;
-use switchyard_engine::resolve::SingleRun;
+use switchyard_runs::RunRequest;
+use switchyard_runs::resolve::SingleRun;
 use switchyard_settings::FrontEnd;
 use switchyard_traces::{Keep, WriteFormat, write};
 

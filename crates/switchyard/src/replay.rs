@@ -6,13 +6,14 @@ use std::sync::OnceLock;
 
 use serde_json::{Map, Value};
 use switchyard_engine::metric::Metric;
-use switchyard_engine::recorded::Check;
-use switchyard_engine::replay::Replayed;
-use switchyard_engine::resolve::SingleRun;
+use switchyard_engine::notes;
 use switchyard_engine::trial::Trial;
-use switchyard_engine::{RunRequest, notes};
 use switchyard_inputs::Session;
 use switchyard_model::{Oracle, Outcome, SimTime};
+use switchyard_runs::RunRequest;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::replay::Replayed;
+use switchyard_runs::resolve::SingleRun;
 use switchyard_scheduler::Span;
 use switchyard_scheduler::metrics::Curves;
 use switchyard_settings::FrontEnd;
@@ -49,8 +50,7 @@ impl Simulation {
             SingleRun::open(RunRequest::new(spec, input), &|policy| self.customize(policy), &mut session)?;
         notes::before_replay(&single, &mut session);
         let (replayed, recorded) = single.replay(&mut |_| (), &mut session)?;
-        let trial = replayed
-            .trial(slowdown.rule(single.run.request.input.generate.as_ref()))
+        let trial = Trial::of_replay(&replayed, slowdown.rule(single.run.request.input.generate.as_ref()))
             .priced(single.run.cluster.price);
         notes::after_replay(&single, &replayed, &mut session);
         notes::about_queues(&single, &trial, &mut session);

@@ -9,10 +9,10 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::portable::Portable;
 use switchyard_inputs::options::OverrunArg;
 use switchyard_link::{Base, Link, LinkError, Writer};
 use switchyard_model::SimTime;
+use switchyard_runs::portable::Portable;
 use switchyard_sim::Scenario;
 
 use crate::{Cluster, Error, Replay, show};

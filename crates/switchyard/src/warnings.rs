@@ -12,10 +12,10 @@
 use std::sync::Arc;
 
 use switchyard_engine::compare::Runs;
-use switchyard_engine::recorded::Check;
 use switchyard_engine::what_if::Answer;
 use switchyard_format::counted;
 use switchyard_inputs::{Session, WarningKind, WarningListener};
+use switchyard_runs::recorded::Check;
 use switchyard_scheduler::Stopped;
 use switchyard_sim::{JobState, World};
 

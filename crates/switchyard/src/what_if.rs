@@ -10,8 +10,8 @@ use std::sync::{Arc, OnceLock};
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_engine::RunRequest;
 use switchyard_engine::what_if::{self, Bar};
+use switchyard_runs::RunRequest;
 use switchyard_settings::FrontEnd;
 
 use crate::compare::replicates;

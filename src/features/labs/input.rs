@@ -5,10 +5,10 @@ use std::sync::Arc;
 use bevy::prelude::*;
 use switchyard_cluster3d::camera::LookAt;
 use switchyard_controls::intent::{FullPage, LabIntent};
-use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::incident::{Incident, Ticket};
 use switchyard_lessons::lab::Lab;
 use switchyard_link::Display;
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::sizes::FIRST_MOMENT;
 
 use super::{DroppedLab, LabMessage, Labs, fetch};

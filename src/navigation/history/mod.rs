@@ -15,7 +15,7 @@ use switchyard_controls::location::{
     HistoryChange, LessonKind, Location, Presentation, Zoom, history_change,
 };
 use switchyard_controls::scenes::Scene;
-use switchyard_engine::what_if::Question;
+use switchyard_runs::question::Question;
 use switchyard_view::present::DEMONSTRATIONS;
 
 use super::link::Updating;

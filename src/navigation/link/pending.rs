@@ -5,11 +5,11 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use bevy::prelude::default;
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::Case;
 use switchyard_lessons::lab::Lab;
 use switchyard_link::{Base, Files, Link, LinkError, Opening, SAMPLE_SNAPSHOT};
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::cluster_plan::FIRST_SEED;
 use switchyard_view::forecast::EXAMPLE;
 use switchyard_view::import::ImportView;

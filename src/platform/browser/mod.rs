@@ -10,9 +10,9 @@ use std::any::Any;
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_panels::system_text::TextImage;
+use switchyard_runs::run_source::RunSource;
 use switchyard_view::embed::Surroundings;
 use switchyard_worker::Module;
 

@@ -2,8 +2,8 @@
 
 use switchyard_actions::camera::Camera;
 use switchyard_controls::location::Location;
-use switchyard_engine::what_if::Question;
 use switchyard_link::{Base, Link, LinkError};
+use switchyard_runs::question::Question;
 use switchyard_view::host::Refusal;
 
 use super::{RunLink, address};

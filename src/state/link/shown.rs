@@ -1,13 +1,14 @@
 //! The link to what is shown. It is only turned into text on demand.
 
+use std::cell::{Cell, RefCell};
+
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use std::cell::{Cell, RefCell};
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::RunSource;
-use switchyard_engine::what_if::Question;
 use switchyard_lessons::lab::Session;
 use switchyard_link::{Base, Files, Link, Origin, Writer, report};
+use switchyard_runs::import::Import;
+use switchyard_runs::question::Question;
+use switchyard_runs::run_source::RunSource;
 
 use crate::platform::browser::{Browser, Command};
 

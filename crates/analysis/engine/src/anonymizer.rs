@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use switchyard_queues::Limit;
+use switchyard_runs::file_names::FileNames;
+use switchyard_runs::recorded::{Check, Scope};
+use switchyard_runs::replay::QueueNotes;
+use switchyard_runs::terms::{IgnoredLimit, Terms};
 
 use crate::comparison::Design;
-use crate::file_names::FileNames;
-use crate::recorded::{Check, Scope};
 use crate::teams::TeamResult;
-use crate::trial::{QueueNotes, Trial};
-use crate::verdict::{IgnoredLimit, Terms};
+use crate::trial::Trial;
 
 const WITHHELD: &str = "(details omitted, because they may contain a name from the input files)";
 

@@ -2,23 +2,21 @@
 
 use std::sync::Arc;
 
-use switchyard_format::counted;
+use switchyard_format::{NOTHING, counted};
 use switchyard_model::{Fleet, Price, SharedSort};
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::replay::caveat;
+use switchyard_runs::replicate::Replicate;
+use switchyard_runs::terms::Mismatch;
 use switchyard_scheduler::metrics::{Interval, Paired, Sample};
 use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
-use crate::cluster::Cluster;
 use crate::metric::{Metric, MetricUnit};
 use crate::quantity::{self, Quantity};
-use crate::recorded::Check;
-use crate::replay::caveat;
-use crate::replicate::Replicate;
 use crate::trial::Trial;
-use crate::verdict::{Mismatch, Side, Verdict, judge};
-
-/// The placeholder for a missing value in a table.
-pub const NOTHING: &str = "-";
+use crate::verdict::{Side, Verdict, judge};
 
 /// The policies, cluster and workloads of a comparison.
 #[derive(Clone)]

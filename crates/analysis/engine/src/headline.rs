@@ -3,12 +3,13 @@
 //! They avoid the labels of the text tables, such as "mean wait", because scripts search the output for those.
 
 use switchyard_format::{count, counted, listed};
+use switchyard_runs::terms::Mismatch;
+use switchyard_runs::waits::{SIZE_BANDS, Tally};
 
 use crate::comparison::Comparison;
 use crate::metric::Metric;
 use crate::trial::Trial;
-use crate::verdict::{Mismatch, Pair, Verdict};
-use crate::waits::{SIZE_BANDS, Tally};
+use crate::verdict::{Pair, Verdict};
 
 /// A wait as a headline gives it. One of under a minute keeps two decimals, because a textbook's answers have them.
 pub fn rounded(secs: f64) -> String {

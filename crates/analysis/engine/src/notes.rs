@@ -3,15 +3,15 @@
 use switchyard_format::{counted, quoted};
 use switchyard_inputs::{Session, WarningKind};
 use switchyard_model::{Fleet, Names};
+use switchyard_runs::load::{Load, OVERHEADS, OVERLOAD};
+use switchyard_runs::replay::{Replayed, caveat, reservations_caveat};
+use switchyard_runs::resolve::SingleRun;
 use switchyard_scheduler::metrics::{CutOff, Resource};
 use switchyard_scheduler::{Reason, Run, Stopped};
 use switchyard_settings::RunSpec;
 use switchyard_workload::LoadScale;
 
-use crate::load::{Load, OVERHEADS, OVERLOAD};
 use crate::remedy;
-use crate::replay::{Replayed, caveat, reservations_caveat};
-use crate::resolve::SingleRun;
 use crate::services::{eviction_advice, size_warning};
 use crate::trial::Trial;
 

@@ -8,15 +8,16 @@ use std::sync::Arc;
 
 use switchyard_inputs::Error;
 use switchyard_model::{Fleet, Job};
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::recorded::{Calibration, Check, Waits};
+use switchyard_runs::replay::Replayed;
+use switchyard_runs::replicate::Replicate;
 use switchyard_scheduler::metrics::MetricsOptions;
 use switchyard_settings::Variant;
 
-use crate::cluster::Cluster;
 use crate::compare::Experiment;
 use crate::executor::Executor;
-use crate::recorded::{Calibration, Check, Waits};
-use crate::replay::Replayed;
-use crate::replicate::Replicate;
+use crate::teams::TeamResult;
 use crate::trial::Trial;
 use crate::what_if::Study;
 
@@ -42,10 +43,10 @@ impl Wanted {
         Trial {
             metrics: if self.metrics { replayed.metrics(fleet, jobs, options).rows() } else { Vec::new() },
             curves: self.curves.then(|| replayed.curves(jobs)),
-            teams: if self.teams { replayed.teams(jobs) } else { Vec::new() },
+            teams: if self.teams { TeamResult::of_replay(replayed, jobs) } else { Vec::new() },
             waits: if self.waits { Waits::of(replayed) } else { Waits::default() },
             packing: if self.packing { replayed.packing(jobs) } else { None },
-            ..replayed.trial(options.slowdown)
+            ..Trial::of_replay(replayed, options.slowdown)
         }
     }
 }

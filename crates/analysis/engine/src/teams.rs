@@ -4,15 +4,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::Serialize;
-use switchyard_format::{amount, grouped};
+use switchyard_format::{NOTHING, amount, grouped};
 use switchyard_model::{CollectTree, Job, JobId, Outcome, Price, SharedSort, with_cost};
+use switchyard_runs::attempts;
+use switchyard_runs::replay::Replayed;
+use switchyard_runs::waits::PendingAtStop;
 use switchyard_scheduler::Run;
 
-use crate::attempts;
-use crate::comparison::{Comparison, NOTHING};
+use crate::comparison::Comparison;
 use crate::metric::{Metric, MetricUnit};
 use crate::trial::Trial;
-use crate::waits::PendingAtStop;
 
 /// A table shows at most this many teams.
 const MAX_TEAMS: usize = 50;
@@ -37,6 +38,11 @@ pub struct TeamResult {
 }
 
 impl TeamResult {
+    /// The results of each account, by name. `jobs` are those of the workload.
+    pub fn of_replay(replayed: &Replayed, jobs: &[Job]) -> Vec<TeamResult> {
+        TeamResult::all(jobs, &replayed.run, &replayed.lost, replayed.pending_at_stop.as_ref())
+    }
+
     /// All teams, by name. `lost` has the GPU-hours that preemptions cost each job.
     pub(crate) fn all(
         jobs: &[Job],

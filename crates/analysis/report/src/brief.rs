@@ -2,18 +2,18 @@
 
 use std::slice;
 
-use switchyard_engine::comparison::{Comparison, NOTHING};
+use switchyard_engine::comparison::Comparison;
 use switchyard_engine::cost::Cost;
-use switchyard_engine::fleet::described;
 use switchyard_engine::headline::{self, band_wait, mean, rounded};
 use switchyard_engine::metric::Metric;
-use switchyard_engine::recorded::Check;
-use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
-use switchyard_engine::waits::SIZE_BANDS;
 use switchyard_engine::what_if::Answer;
-use switchyard_format::{aligned, amount, capital, count, wrap};
+use switchyard_format::{NOTHING, aligned, amount, capital, count, wrap};
 use switchyard_model::dollars;
+use switchyard_runs::fleet::described;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::resolve::SingleRun;
+use switchyard_runs::waits::SIZE_BANDS;
 
 /// The width of a terminal.
 pub const WIDTH: usize = 80;

@@ -4,6 +4,9 @@ use unicode_width::UnicodeWidthStr as _;
 
 use crate::wrap;
 
+/// A cell without a value.
+pub const NOTHING: &str = "-";
+
 /// The widths and alignment of a table's columns, which are two spaces apart.
 #[derive(Clone, Debug)]
 pub struct Columns {

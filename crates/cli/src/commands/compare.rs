@@ -4,15 +4,15 @@ mod what_if;
 
 use std::path::PathBuf;
 
-use switchyard_engine::RunRequest;
 use switchyard_engine::compare::{self, Compare, Keep};
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::executor::Task;
-use switchyard_engine::resolve::Files;
 use switchyard_engine::trial::Trial;
 use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
 use switchyard_inputs::{Error, pool};
 use switchyard_report::{brief, report};
+use switchyard_runs::RunRequest;
+use switchyard_runs::resolve::Files;
 use switchyard_settings::PolicySpec;
 
 use crate::exit::Exit;

@@ -7,10 +7,10 @@ use std::path::Path;
 use std::sync::Arc;
 
 use clap::{Arg, ArgGroup};
-use switchyard_engine::RunRequest;
-use switchyard_engine::resolve::{Instance, SingleRun};
 use switchyard_inputs::options::InputArgs;
 use switchyard_model::{Job, JobId, JobSpec, SimTime};
+use switchyard_runs::RunRequest;
+use switchyard_runs::resolve::{Instance, SingleRun};
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{Progress, Proposal, ReplayError, ReplayOptions, Snapshot, StepwiseReplay};
 use switchyard_settings::duration;

@@ -5,11 +5,11 @@ mod hardware;
 
 use std::path::PathBuf;
 
-use switchyard_engine::fleet;
 use switchyard_fabric::HardwareError;
 use switchyard_inputs::options::{FormatArgs, SlurmArgs};
 use switchyard_inputs::{Session, conf, load};
 use switchyard_model::{FleetSpec, PodNode, PodRecord};
+use switchyard_runs::fleet;
 use switchyard_site::read_fleet_yaml;
 use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
 use switchyard_site::snapshot::Part;

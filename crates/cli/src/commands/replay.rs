@@ -2,13 +2,15 @@
 
 use std::path::PathBuf;
 
-use switchyard_engine::recorded::Check;
-use switchyard_engine::replay::{Replayed, has_teams};
-use switchyard_engine::resolve::SingleRun;
+use switchyard_engine::teams::TeamResult;
 use switchyard_engine::trial::Trial;
-use switchyard_engine::{RunRequest, headline, notes};
+use switchyard_engine::{headline, notes};
 use switchyard_inputs::options::InputArgs;
 use switchyard_report::{brief, csv};
+use switchyard_runs::RunRequest;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::replay::{Replayed, has_teams};
+use switchyard_runs::resolve::SingleRun;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 
 use crate::exit::Exit;
@@ -97,8 +99,9 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let slowdown = args.metric_args.slowdown.rule(single.run.request.input.generate.as_ref());
     let options = MetricsOptions { slowdown, horizon: args.metric_args.horizon.horizon(), size: None };
     let metrics = args.metric_args.metrics.then(|| replayed.metrics(fleet, &workload.jobs, options));
-    let teams = if has_teams([policy]) { replayed.teams(&workload.jobs) } else { Vec::new() };
-    let trial = Trial { teams, ..replayed.trial(slowdown) }.priced(single.run.cluster.price);
+    let teams =
+        if has_teams([policy]) { TeamResult::of_replay(&replayed, &workload.jobs) } else { Vec::new() };
+    let trial = Trial { teams, ..Trial::of_replay(&replayed, slowdown) }.priced(single.run.cluster.price);
     notes::about_queues(&single, &trial, &mut session);
     let results = ReplayResults { trial, replayed, metrics, recorded };
     let page = if args.json {

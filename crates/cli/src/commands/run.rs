@@ -3,10 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_engine::fleet::described;
-use switchyard_engine::resolve::LiveRun;
-use switchyard_engine::{notes, scenario};
+use switchyard_engine::notes;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::fleet::described;
+use switchyard_runs::resolve::LiveRun;
+use switchyard_runs::scenario;
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{Policy, ReplayError, Waiting};
 use switchyard_settings::duration;

@@ -5,18 +5,17 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use switchyard_engine::compare::Experiment;
-use switchyard_engine::replay::{caveat, has_teams, reservations_caveat};
-use switchyard_engine::resolve::Files;
 use switchyard_engine::runner::{Arm, Footing, Wanted};
 use switchyard_engine::what_if::check_speedup;
-use switchyard_engine::{ResolvedRun, RunRequest, unused};
 use switchyard_format::counted;
-use switchyard_inputs::Session;
 use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
-use switchyard_inputs::pool;
 use switchyard_inputs::site_files::weighs_qos;
 use switchyard_inputs::values::file_named;
+use switchyard_inputs::{Session, pool};
 use switchyard_model::DemandCurve;
+use switchyard_runs::replay::{caveat, has_teams, reservations_caveat};
+use switchyard_runs::resolve::Files;
+use switchyard_runs::{ResolvedRun, RunRequest, unused};
 use switchyard_settings::Variant;
 
 use crate::exit::Exit;
@@ -128,7 +127,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     let mut files = Files::open(&args.input, &mut session)?;
     let Points { points, machines } = Points::of(args, &files, &mut session)?;
     let policies = || points.iter().map(|point| &point.variant.policy);
-    switchyard_engine::resolve::check_config_is_used(&args.input, policies())?;
+    switchyard_runs::resolve::check_config_is_used(&args.input, policies())?;
     if let Some(note) = policies().find_map(caveat) {
         session.say(note);
     }

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 use switchyard_engine::comparison::{Compared, Comparison, Row};
-use switchyard_engine::digest;
 use switchyard_engine::metric::{Meaning, Metric};
 use switchyard_engine::quantity::RowGroup;
-use switchyard_engine::recorded::Check;
-use switchyard_engine::replicate::Replicate;
 use switchyard_engine::trial::{MainMetrics, Trial};
-use switchyard_engine::verdict::Mismatch;
+use switchyard_runs::digest;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::replicate::Replicate;
+use switchyard_runs::terms::Mismatch;
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
 use switchyard_settings::Unused;
 

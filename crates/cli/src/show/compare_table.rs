@@ -1,11 +1,11 @@
 //! Formats a comparison as text, within 80 columns if the policy names allow.
 
-use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
-use switchyard_engine::fleet::described;
+use switchyard_engine::comparison::{Compared, Comparison, Row};
 use switchyard_engine::metric::MetricUnit;
 use switchyard_engine::teams::TeamTable;
 use switchyard_engine::verdict::ENOUGH;
-use switchyard_format::{Columns, aligned, column_width};
+use switchyard_format::{Columns, NOTHING, aligned, column_width};
+use switchyard_runs::fleet::described;
 
 use super::{WIDTH, teams, wrapped};
 

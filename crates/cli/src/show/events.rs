@@ -4,8 +4,8 @@ use serde::Serialize;
 use switchyard_actions::events::{decisions, sentence};
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::clock_millis;
-use switchyard_engine::scenario::event_kind;
 use switchyard_model::SimTime;
+use switchyard_runs::scenario::event_kind;
 use switchyard_sim::{Record, World};
 
 use crate::failure::Failure;

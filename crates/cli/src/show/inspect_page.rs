@@ -1,8 +1,8 @@
 //! The text output of `switchyard inspect`.
 
-use switchyard_engine::fleet::AMPLE_MEMORY_MIB;
 use switchyard_format::counted;
 use switchyard_model::{FleetSpec, NamedResources, PodNode, PodRecord, SimDuration};
+use switchyard_runs::fleet::AMPLE_MEMORY_MIB;
 use switchyard_site::slurm_conf::SlurmConf;
 use switchyard_traces::openb::TableReport;
 use switchyard_workload::{Groups, Profile, Report, Spread, Status, Workload};

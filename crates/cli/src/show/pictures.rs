@@ -1,10 +1,10 @@
 //! The charts of a replay.
 
-use switchyard_engine::fleet::described;
-use switchyard_engine::replay::Replayed;
-use switchyard_engine::resolve::SingleRun;
 use switchyard_model::SimTime;
 use switchyard_report::chart::{Chart, gantt, sheet};
+use switchyard_runs::fleet::described;
+use switchyard_runs::replay::Replayed;
+use switchyard_runs::resolve::SingleRun;
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Curves, Series};
 

@@ -1,7 +1,7 @@
 //! Recorded waits next to replayed ones, as text.
 
-use switchyard_engine::recorded::{Check, Row};
 use switchyard_format::{aligned, capital};
+use switchyard_runs::recorded::{Check, Row};
 
 use super::{WIDTH, wrapped};
 

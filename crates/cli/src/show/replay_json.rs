@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 use switchyard_engine::metric::Meaning;
-use switchyard_engine::recorded::Check;
-use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::services;
 use switchyard_engine::trial::{MainMetrics, Trial};
 use switchyard_model::JobId;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::resolve::SingleRun;
 use switchyard_scheduler::{P95_RULE, Reason};
 use switchyard_settings::Unused;
 

@@ -1,10 +1,10 @@
 //! The results of a replay as a text table.
 
-use switchyard_engine::fleet::described;
 use switchyard_engine::metric::{Metric, MetricUnit, Place};
-use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::teams::TeamTable;
 use switchyard_model::{JobId, SimDuration};
+use switchyard_runs::fleet::described;
+use switchyard_runs::resolve::SingleRun;
 
 use super::{goodput, ledger, metrics, services, teams};
 use crate::commands::replay::{ReplayArgs, ReplayResults};
@@ -14,7 +14,7 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
     let (summary, price) = (&results.trial.summary, results.trial.price);
     let (slowdown, utilisation) = (summary.options.slowdown, summary.options.utilisation);
     let cell = |metric: Metric, show: &dyn Fn(f64) -> String| {
-        metric.of(&results.trial).map_or_else(|| switchyard_engine::comparison::NOTHING.to_owned(), show)
+        metric.of(&results.trial).map_or_else(|| switchyard_format::NOTHING.to_owned(), show)
     };
     let mut rows = vec![
         ("workload", workload.name.to_string()),

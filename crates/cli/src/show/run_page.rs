@@ -7,9 +7,9 @@ use serde_json::Value;
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::quorum::Quorum;
 use switchyard_engine::metric::{Meaning, Metric, live};
-use switchyard_engine::resolve::conditions_of;
 use switchyard_format::counted;
 use switchyard_model::{Price, SimDuration};
+use switchyard_runs::resolve::conditions_of;
 use switchyard_settings::Unused;
 use switchyard_sim::{Expected, Op, Order, Scenario, Violation, World};
 
@@ -179,7 +179,7 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
     let usage = world.ledger();
     let mut rows = vec![
         ("scenario", format!("{} (seed {})", figures.scenario, figures.seed)),
-        ("fleet", switchyard_engine::fleet::described(world.fleet())),
+        ("fleet", switchyard_runs::fleet::described(world.fleet())),
         ("control plane", counted(figures.replicas, "replica")),
         ("leader", figures.leader),
     ];

@@ -3,14 +3,15 @@
 use std::collections::BTreeSet;
 
 use switchyard_engine::compare::Experiment;
+use switchyard_engine::cost;
 use switchyard_engine::metric::{Metric, Place};
-use switchyard_engine::replicate::Replicate;
 use switchyard_engine::runner::Footing;
 use switchyard_engine::teams::TeamMetric;
 use switchyard_engine::trial::Trial;
-use switchyard_engine::{cost, digest};
 use switchyard_model::RunDigest;
 use switchyard_report::csv;
+use switchyard_runs::digest;
+use switchyard_runs::replicate::Replicate;
 use switchyard_scheduler::Conditions;
 use switchyard_settings::quotas::team_names;
 use switchyard_settings::{Setting, table as settings};

@@ -1,9 +1,9 @@
 //! The combinations of a sweep: the policy of each one, and the cluster that it runs on.
 
-use switchyard_engine::RunRequest;
-use switchyard_engine::resolve::{Files, Inputs};
 use switchyard_inputs::Session;
 use switchyard_inputs::values::assign;
+use switchyard_runs::RunRequest;
+use switchyard_runs::resolve::{Files, Inputs};
 use switchyard_settings::{FrontEnd, Group, RunSpec, Setting, Variant, table};
 use switchyard_workload::LimitModel;
 

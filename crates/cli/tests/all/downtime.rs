@@ -4,9 +4,10 @@ use std::path::PathBuf;
 
 use serde_json::{Value, json};
 use switchyard_controls::intent::FleetChoice;
-use switchyard_engine::import::Import;
+use switchyard_engine::what_if::Study;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
+use switchyard_runs::import::Import;
 use switchyard_view::cluster_builder::ClusterBuilder;
 
 use crate::common::{figures, file, scratch, sentences_with, switchyard};
@@ -95,7 +96,7 @@ fn the_page_uses_them_with_and_without_a_slurm_conf() {
         world.run_until(SimTime::from_secs(8 * 3600), u64::MAX);
         let hours = |index| world.attempts().get(index).unwrap().from.as_micros() / 3_600_000_000;
         assert_eq!([0, 1, 2].map(hours), [0, 3, 7]);
-        let study = ClusterBuilder::new(&source, 1, &import).source().unwrap().study().unwrap();
+        let study = Study::of_source(&ClusterBuilder::new(&source, 1, &import).source().unwrap()).unwrap();
         assert_eq!(study.cluster.site.reservations.len(), 2);
     }
 }

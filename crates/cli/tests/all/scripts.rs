@@ -3,10 +3,10 @@
 use serde_json::json;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{Entry, Scorer};
-use switchyard_engine::import::{Answer, FleetChoice, Reader, Request};
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{InputTable, SimTime};
+use switchyard_runs::import::{Answer, FleetChoice, Reader, Request};
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::Command;
 
 use crate::common::{error_in, figures, file, lines_with, scratch, switchyard};

@@ -7,9 +7,10 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use serde_json::Value;
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::RunSource;
+use switchyard_engine::what_if::Study;
 use switchyard_link::{Files, Link, Origin, Writer};
+use switchyard_runs::import::Import;
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::{FrontEnd, Group, Setting, table};
 use switchyard_view::cluster_builder::ClusterBuilder;
 
@@ -179,7 +180,7 @@ fn check_run(folder: &Folder, setting: &Setting, replay: &Value) {
 
 /// The mean wait of the first run that the page's what-if makes of `source`.
 fn mean_wait_on_page(source: &RunSource) -> f64 {
-    let mut study = source.study().unwrap();
+    let mut study = Study::of_source(source).unwrap();
     study.seeds.truncate(1);
     let answer =
         study.answer(&"nodes=+1".parse().unwrap(), &mut |count, task| (0..count).map(task).collect());

@@ -6,10 +6,10 @@ use switchyard_actions::events::sentence;
 use switchyard_actions::pace;
 use switchyard_actions::words::{span, thing_id, thing_name};
 use switchyard_controls::intent::Intent;
-use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::lab::{Lab, StepError, Text};
 use switchyard_link::{Base, Files, Link, Writer};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_sim::{Event, Intervention, World, node_names};
 

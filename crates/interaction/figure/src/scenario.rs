@@ -1,9 +1,9 @@
 //! Turns a description into an ordinary scenario, which the 3D app can open too.
 
-use switchyard_engine::resolve::Parsed;
-use switchyard_engine::{ResolvedRun, RunRequest};
 use switchyard_inputs::{Error, Session};
 use switchyard_model::{FleetSpec, NodeClass, ReplicaId, Resources, SimTime};
+use switchyard_runs::resolve::Parsed;
+use switchyard_runs::{ResolvedRun, RunRequest};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{FrontEnd, Group, RunSpec, Setting, Source};
 use switchyard_sim::{Command, Environment, Intervention, Scenario, Timing, WorkloadSource};

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use switchyard_actions::timeline::Timeline;
 use switchyard_controls::intent::{Intent, LabIntent};
-use switchyard_engine::run_source::RunSource;
 use switchyard_incident::BUILT_IN;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::World;
 
 use crate::incident::{Case, Incident, Library, Ticket};

@@ -3,9 +3,9 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_controls::intent::FleetChoice;
-use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
+use switchyard_runs::import::Import;
 
 use crate::{Files, Link, Origin, Writer};
 

@@ -53,11 +53,11 @@ use switchyard_actions::timeline::Timeline;
 use switchyard_controls::intent::{FullPage, Intent};
 pub use switchyard_controls::location::{Display, Presentation};
 use switchyard_engine::compare::Compared;
-use switchyard_engine::what_if::Question;
 use switchyard_fabric::Hardware;
 use switchyard_forecast::Change;
 use switchyard_lessons::lab::{Move, Session};
 use switchyard_model::SimTime;
+use switchyard_runs::question::Question;
 use switchyard_sim::{Intervention, Scenario};
 pub use write::Writer;
 

@@ -11,9 +11,9 @@ use switchyard_actions::words::span;
 use switchyard_controls::intent::Intent;
 use switchyard_controls::scenes::{OpenScene, Worlds};
 use switchyard_engine::compare::Subject;
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_sim::{Command, Intervention, LateStart};
 
 use super::{Camera, Display, Files, Link, LinkError, Positions, implied_scene};

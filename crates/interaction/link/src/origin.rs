@@ -5,15 +5,15 @@ use std::sync::Arc;
 use switchyard_actions::fragment::{SEED, YARD_OPENS_AT};
 use switchyard_controls::intent::FleetChoice;
 use switchyard_controls::scenes::{OpenScene, SceneKeys, SceneRun};
-use switchyard_engine::cluster_builder::Planned;
 use switchyard_engine::compare::Subject;
-use switchyard_engine::import::{Import, QueueFiles};
-use switchyard_engine::run_source::{BrowserClock, CalibrationChoice, JobSource, RunSource};
 use switchyard_inputs::input_file::{InputFile, joint_checksum};
 use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_lessons::incident::Ticket;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::{Price, SimTime};
+use switchyard_runs::cluster_builder::Planned;
+use switchyard_runs::import::{Import, QueueFiles};
+use switchyard_runs::run_source::{BrowserClock, CalibrationChoice, JobSource, RunSource};
 use switchyard_sim::{Command, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
 

@@ -1,9 +1,9 @@
 //! Links to clusters that the New cluster form describes.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_runs::import::Import;
+use switchyard_runs::run_source::RunSource;
 use switchyard_view::cluster_builder::ClusterBuilder;
 
 use super::tests::open;

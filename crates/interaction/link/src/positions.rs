@@ -5,12 +5,12 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::cluster_builder::PlanFiles;
-use switchyard_engine::file_names::{FileNames, queue_names, rename_parts};
-use switchyard_engine::run_source::RunSource;
-use switchyard_engine::what_if::{Change, Question};
 use switchyard_forecast::{ChangeKind, LiveCluster};
 use switchyard_queues::Queues;
+use switchyard_runs::cluster_builder::PlanFiles;
+use switchyard_runs::file_names::{FileNames, queue_names, rename_parts};
+use switchyard_runs::question::{Change, Question};
+use switchyard_runs::run_source::RunSource;
 use switchyard_scheduler::Script;
 use switchyard_settings::RunSpec;
 use switchyard_sim::{Command, Intervention, ListedJob};

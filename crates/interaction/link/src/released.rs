@@ -4,7 +4,7 @@
 //! lists are closed: the links of any other scene have a `scene` key.
 
 use switchyard_controls::scenes::{OpenScene, Scene, jobs, nvl72};
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::run_source::RunSource;
 
 /// The scenes whose names are only shorthand for their settings. The page writes those settings instead.
 const SHORTHANDS: [Scene; 6] =

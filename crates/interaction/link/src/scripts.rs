@@ -1,8 +1,8 @@
 //! Takes scripts out of links. A script is free text, so the names in it can't be replaced reliably.
 
 use switchyard_controls::intent::LabIntent;
-use switchyard_engine::what_if::{Change, Question};
 use switchyard_lessons::lab::Move;
+use switchyard_runs::question::{Change, Question};
 use switchyard_sim::{Command, Intervention};
 
 use super::{Base, Link, Nodes};

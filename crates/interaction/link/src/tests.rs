@@ -8,12 +8,12 @@ use switchyard_actions::fragment::{LAST_MOMENT, moment, moment_text};
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_controls::intent::FleetChoice;
 use switchyard_engine::compare::Subject;
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::{Checksums, InputFile, checksum};
 use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::SimDuration;
+use switchyard_runs::import::Import;
+use switchyard_runs::run_source::{JobSource, RunSource};
 
 use super::*;
 

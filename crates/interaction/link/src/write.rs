@@ -29,7 +29,7 @@
 //! - **`z`:** Keys whose values exceed 200 characters or need escaping, as zlib in base64url. Keys outside `z` win.
 
 use switchyard_actions::fragment::{FORMAT, MOST_CHARS, act_text, is_plain, moment_text, text_of};
-use switchyard_engine::what_if::Question;
+use switchyard_runs::question::Question;
 
 use super::limits::{self, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, TOO_LONG};
 use super::origin::NODES;

@@ -4,7 +4,7 @@ use egui::{Context, Rect};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{counted, grouped};
 use switchyard_controls::intent::{FleetChoice, ForecastIntent, ImportIntent, Intent};
-use switchyard_engine::import::SizeQuestion;
+use switchyard_runs::import::SizeQuestion;
 use switchyard_view::import::{Arrivals, FileRow, Section, Standing};
 use switchyard_view::scenes::files::FilesScene;
 

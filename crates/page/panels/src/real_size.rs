@@ -1,7 +1,7 @@
 //! The field that asks for the real size of a guessed cluster.
 
 use egui::Context;
-use switchyard_engine::import::SizeQuestion;
+use switchyard_runs::import::SizeQuestion;
 use switchyard_view::import::{parse_size, size_prompt};
 
 use crate::html::{self, Element, group, text};

@@ -7,9 +7,9 @@
 use std::hint::black_box;
 use std::time::Instant;
 
-use switchyard_engine::cluster_builder::PlanFiles;
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimDuration;
+use switchyard_runs::cluster_builder::PlanFiles;
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::sizes::FIRST_MOMENT;
 use switchyard_view::scene_builder::SceneBuilder;

@@ -17,9 +17,9 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 pub use server::Server;
 pub use survey::Surveyor;
-pub use switchyard_engine::import::Output;
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
+pub use switchyard_runs::import::Output;
+use switchyard_runs::run_source::RunSource;
 
 /// Sends progress or a chunk of bytes to the page, ahead of the reply.
 pub type Post<'a> = &'a mut dyn FnMut(Output<'_>);

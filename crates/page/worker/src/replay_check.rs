@@ -4,10 +4,10 @@
 mod tests;
 
 use switchyard_engine::compare::{Compare, Plan, Subject};
-use switchyard_engine::recorded::{Calibration, CheckReport, Waits};
-use switchyard_engine::replicate::Replicate;
-use switchyard_engine::run_source::CalibrationChoice;
 use switchyard_inputs::{Error, Session, refuse};
+use switchyard_runs::recorded::{Calibration, CheckReport, Waits};
+use switchyard_runs::replicate::Replicate;
+use switchyard_runs::run_source::CalibrationChoice;
 
 /// Checks the replay of a run under its scenario's policy.
 pub struct Checker {

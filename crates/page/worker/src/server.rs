@@ -1,13 +1,14 @@
 //! The worker's end: starts a service by its name, and passes requests to it.
 
-use crate::{Checker, Failure, Post, Runner, Service, Surveyor, classroom, json, parse};
 use switchyard_actions::baseline::Replayer;
 use switchyard_engine::compare::scoreboard::Scorer;
-use switchyard_engine::import::Reader;
-use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::parallel::Answerer;
 use switchyard_forecast::Forecaster;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_runs::import::Reader;
+use switchyard_runs::run_source::RunSource;
+
+use crate::{Checker, Failure, Post, Runner, Service, Surveyor, classroom, json, parse};
 
 /// The contents of the files that are attached to a message. They are copied one at a time, because they can be large.
 type Files<'a> = &'a mut dyn Iterator<Item = Vec<u8>>;

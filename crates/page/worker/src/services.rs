@@ -3,19 +3,20 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::{Checker, Failure, Module, Output, Post, Runner, Service, Surveyor};
 use switchyard_actions::baseline::{self, Replayer};
 use switchyard_controls::findings;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
-use switchyard_engine::import::{self, Reader};
-use switchyard_engine::recorded::CheckReport;
-use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::what_if::parallel::{self, Answerer};
 use switchyard_forecast::{Forecaster, Question, Step};
 use switchyard_inputs::input_file::InputFile;
+use switchyard_runs::import::{self, Reader};
+use switchyard_runs::recorded::CheckReport;
+use switchyard_runs::run_source::{CalibrationChoice, RunSource};
 use switchyard_view::compare;
 use web_time::Instant;
+
+use crate::{Checker, Failure, Module, Output, Post, Runner, Service, Surveyor};
 
 /// A forecast replies after this long, so that the page can show progress or ask something else.
 const TURN: Duration = Duration::from_millis(200);

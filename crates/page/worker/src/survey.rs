@@ -1,8 +1,8 @@
 //! The worker's side of Side by side's surveys.
 
 use switchyard_controls::findings::{Findings, Question, Survey};
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::Error;
+use switchyard_runs::run_source::RunSource;
 
 /// Each request advances its one survey by a workload, so an embed stops working while it is out of view.
 pub struct Surveyor {

@@ -4,12 +4,12 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_engine::portable::Portable;
-use switchyard_engine::resolve::{Customize, LiveRun, SingleRun};
-use switchyard_engine::{RunRequest, scenario};
 use switchyard_inputs::Error as SetupError;
 use switchyard_inputs::options::OverrunArg;
 use switchyard_model::SimTime;
+use switchyard_runs::portable::Portable;
+use switchyard_runs::resolve::{Customize, LiveRun, SingleRun};
+use switchyard_runs::{RunRequest, scenario};
 use switchyard_settings::{FrontEnd, RunSpec, values};
 use switchyard_sim::Scenario;
 use switchyard_traces::Keep;

@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_engine::portable::Portable;
-use switchyard_engine::scenario;
 use switchyard_inputs::{Error as SetupError, StopCheck, WarningKind, WarningListener};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::portable::Portable;
+use switchyard_runs::scenario;
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{CustomError, ReplayError};
 use switchyard_settings::duration;

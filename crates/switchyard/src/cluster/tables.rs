@@ -3,8 +3,8 @@
 use serde_json::Value;
 use switchyard_actions::events::sentence;
 use switchyard_actions::queue::Waiters;
-use switchyard_engine::scenario::event_kind;
 use switchyard_model::{CompactPlacement, Node};
+use switchyard_runs::scenario::event_kind;
 use switchyard_sim::{JobRecord, JobState, NodeRecord, NodeState};
 
 use super::Cluster;

@@ -13,8 +13,8 @@ use bevy::prelude::*;
 use bevy::reflect::{TypeRegistry, TypeRegistryArc};
 use bevy::window::{ExitCondition, WindowResolution};
 use bevy::winit::{WinitPlugin, WinitSettings};
-use switchyard_engine::run_source::RunSource;
 use switchyard_panels::system_text::TextImage;
+use switchyard_runs::run_source::RunSource;
 use switchyard_view::embed::Surroundings;
 use switchyard_worker::Module;
 

@@ -1,8 +1,8 @@
 //! Both ends of a web worker: the page's port, and the service that `web/shell/worker.mjs` calls.
 
 use js_sys::Uint8Array;
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_runs::run_source::RunSource;
 use switchyard_worker::{Module, Server, json};
 use wasm_bindgen::prelude::*;
 

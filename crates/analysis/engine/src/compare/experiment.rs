@@ -1,23 +1,24 @@
 //! A resolved run with its workloads, on which comparisons and sweeps try their policies.
 
 use std::sync::Arc;
-use switchyard_settings::job_changes::JobChanges;
 
 use switchyard_inputs::site_files::weighs_qos;
 use switchyard_inputs::{Error, Session};
 use switchyard_model::{Repair, SimDuration};
+use switchyard_runs::recorded::{Calibration, Verified, Waits};
+use switchyard_runs::replay::Replayed;
+use switchyard_runs::replicate::Replicate;
+use switchyard_runs::{ResolvedRun, digest};
 use switchyard_scheduler::metrics::{CutOff, Metrics, MetricsOptions, Resource, Row, SizeOf};
 use switchyard_scheduler::{Overrun, Policy, Run, SlowdownRule};
 use switchyard_settings::Variant;
+use switchyard_settings::job_changes::JobChanges;
 use switchyard_workload::Workload;
 
 use crate::executor::{Executor, in_order};
-use crate::recorded::{Calibration, Verified, Waits};
-use crate::replay::Replayed;
-use crate::replicate::Replicate;
+use crate::notes;
 use crate::runner::{self, Arm, Footing, TrialsByArm, Wanted};
 use crate::trial::Trial;
-use crate::{ResolvedRun, digest, notes};
 
 pub struct Experiment {
     pub run: ResolvedRun,

@@ -13,6 +13,11 @@ pub use plan::{Compared, Plan};
 pub use subject::Subject;
 use switchyard_format::counted;
 use switchyard_inputs::{Error, Session, refuse};
+use switchyard_runs::recorded::Check;
+use switchyard_runs::replay::{has_teams, reservations_caveat};
+use switchyard_runs::replicate::Replicate;
+use switchyard_runs::resolve::{Inputs, check_config_is_used};
+use switchyard_runs::{ResolvedRun, RunRequest, unused};
 use switchyard_scheduler::Policy;
 use switchyard_settings::{Unused, Variant};
 use switchyard_traces::kubernetes::PodTrace;
@@ -20,13 +25,9 @@ pub use variants::{check_at_least_two, variants, with_custom_copies};
 
 use crate::comparison::Design;
 use crate::executor::Executor;
-use crate::recorded::Check;
-use crate::replay::{has_teams, reservations_caveat};
-use crate::replicate::Replicate;
-use crate::resolve::{Inputs, check_config_is_used};
+use crate::notes;
 use crate::runner::{Footing, Wanted};
 use crate::trial::Trial;
-use crate::{ResolvedRun, RunRequest, notes, unused};
 
 /// A comparison that is ready to run. The first policy is the baseline.
 pub struct Compare {

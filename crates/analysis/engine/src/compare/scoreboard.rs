@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_format::count;
 use switchyard_inputs::{Error, Session};
 use switchyard_model::{JobId, SimTime};
+use switchyard_runs::recorded::Waits;
+use switchyard_runs::terms::Mismatch;
 pub use switchyard_scheduler::CustomError;
 use switchyard_scheduler::{Policy, ReplayError};
 use switchyard_settings::Variant;
@@ -11,10 +13,8 @@ use switchyard_settings::Variant;
 use super::{Compare, Keep, Plan, Runs, Subject};
 use crate::executor::in_order;
 use crate::metric::Metric;
-use crate::recorded::Waits;
 use crate::runner::{Arm, Wanted};
 use crate::trial::Trial;
-use crate::verdict::Mismatch;
 
 /// The columns of the scoreboard.
 pub const METRICS: [Metric; 3] = [Metric::MeanWait, Metric::MaxWait, Metric::Utilization];

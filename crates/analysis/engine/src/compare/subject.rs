@@ -2,6 +2,11 @@
 
 use switchyard_inputs::{Error, Session, refuse};
 use switchyard_model::{Price, SimTime};
+use switchyard_runs::RunRequest;
+use switchyard_runs::replay::has_teams;
+use switchyard_runs::resolve::{Files, Inputs, start_with};
+use switchyard_runs::run_source::{JobSource, RunSource};
+use switchyard_runs::source_request::recipe_of;
 use switchyard_scheduler::{NamedPolicy, Policy};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::list::Seeds;
@@ -10,12 +15,7 @@ use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::{LimitModel, Recipe};
 
 use super::Plan;
-use crate::RunRequest;
 use crate::compare::Compare;
-use crate::replay::has_teams;
-use crate::resolve::{Files, Inputs, start_with};
-use crate::run_source::{JobSource, RunSource};
-use crate::source_request::recipe_of;
 
 /// A run without its faults, actions and expectations.
 #[derive(Clone, Debug)]

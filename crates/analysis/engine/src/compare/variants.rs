@@ -1,12 +1,12 @@
 //! The policies of a comparison.
 
 use switchyard_inputs::{Error, Session, refuse};
+use switchyard_runs::RunRequest;
+use switchyard_runs::resolve::Inputs;
 use switchyard_scheduler::Policy;
 use switchyard_settings::{RunSpec, Variant};
 
-use crate::RunRequest;
 use crate::comparison::named_apart;
-use crate::resolve::Inputs;
 
 /// The request's policies, followed by their copies with the `script` setting.
 pub fn variants(request: &RunRequest, inputs: &dyn Inputs, session: &Session) -> Result<Vec<Variant>, Error> {

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_model::{FleetSpec, Resources, SimDuration};
+use switchyard_runs::replay::replay_under;
 use switchyard_scheduler::{Conditions, NamedPolicy, Policy, ReplayOptions, SlowdownRule};
 use switchyard_traces::{ReadOptions, read};
 
 use super::*;
-use crate::replay::replay_under;
 use crate::trial::Trial;
 
 fn trial(jobs: &str, policy: &Policy, conditions: &Conditions) -> Trial {
@@ -18,7 +18,7 @@ fn trial(jobs: &str, policy: &Policy, conditions: &Conditions) -> Trial {
     let text = format!("id,submit,runtime,limit,nodes,cpus,gpus,qos_factor\n{jobs}");
     let workload = read("jobs.csv", text.as_bytes(), &ReadOptions::default()).unwrap().0;
     let replayed = replay_under(&fleet, &workload, None, policy, ReplayOptions::default(), conditions);
-    replayed.unwrap().trial(SlowdownRule::CLASSICAL)
+    Trial::of_replay(&replayed.unwrap(), SlowdownRule::CLASSICAL)
 }
 
 #[test]

@@ -1,30 +1,29 @@
 //! The record of one run: one variant on one workload.
 
+mod replayed;
 mod training;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{CollectTree, Outcome, Price};
-use switchyard_queues::Kind;
+use switchyard_runs::attempts;
+use switchyard_runs::packing::Packing;
+use switchyard_runs::recorded::Waits;
+use switchyard_runs::replay::QueueNotes;
+use switchyard_runs::replay::Replayed;
+use switchyard_runs::terms::Terms;
+use switchyard_runs::waits::{SIZE_BANDS, Tally, by_size_band};
 use switchyard_scheduler::metrics::{
     CompletionTimes, Curves, Goodput, Resource, Row, Serving, TimeStats, Unit,
 };
-use switchyard_scheduler::{
-    EvictionLoop, Reason, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
-};
+use switchyard_scheduler::{Reason, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf};
 use switchyard_sim::World;
 use switchyard_workload::Workload;
 
 pub use self::training::Training;
-use crate::attempts;
 use crate::metric::{Meaning, Metric, live};
-use crate::packing::Packing;
-use crate::recorded::Waits;
-use crate::replay::Replayed;
 use crate::teams::TeamResult;
-use crate::verdict::Terms;
-use crate::waits::{SIZE_BANDS, Tally, by_size_band};
 
 /// The results of one replay. Read them through [`Metric::of`].
 ///
@@ -113,7 +112,7 @@ pub struct Context {
     pub has_reliability: bool,
     /// Whether nodes can fail.
     pub has_failures: bool,
-    /// See [`Cluster::keeps_groups`](crate::cluster::Cluster::keeps_groups).
+    /// See [`Cluster::keeps_groups`](switchyard_runs::cluster::Cluster::keeps_groups).
     pub keeps_groups: bool,
     /// The offered and the effective load, unless the jobs arrive as one batch.
     pub load: Option<[f64; 2]>,
@@ -129,44 +128,6 @@ pub struct Shares {
     pub cpus: f64,
     /// The share of GPU capacity, or `None` on a cluster without GPUs.
     pub gpus: Option<f64>,
-}
-
-/// Caveats about a run under Kueue, Volcano or KAI.
-#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub struct QueueNotes {
-    /// Settings that could change decisions but aren't modeled, as noun phrases.
-    pub unmodeled: Vec<String>,
-    /// The limits that were lost in translating another scheduler's queues. `unmodeled` names them too.
-    pub dropped_limits: Vec<switchyard_queues::Limit>,
-    /// The scheduler that the queues were written for, if it is another one.
-    pub translated_from: Option<Kind>,
-    pub eviction_loops: Vec<EvictionLoop>,
-}
-
-impl QueueNotes {
-    /// What isn't modeled, in a sentence.
-    pub fn not_modeled(&self) -> Option<String> {
-        (!self.unmodeled.is_empty()).then(|| format!("Not modeled: {}.", self.unmodeled.join("; ")))
-    }
-
-    /// What `policy` made of another scheduler's queues, in a sentence.
-    pub fn translation(&self, policy: &str) -> Option<String> {
-        self.translated_from.map(|original| switchyard_settings::quotas::translation_note(original, policy))
-    }
-
-    /// The first eviction loop, and how the replay got past it.
-    pub fn loops(&self) -> Option<String> {
-        let (first, more) = self.eviction_loops.split_first()?;
-        let more = match more.len() {
-            0 => String::new(),
-            count => format!(", and {} followed", switchyard_format::counted(count, "other loop")),
-        };
-        Some(format!(
-            "{first} It began at {}{more}. The replay pauses a loop until a job arrives or finishes, so a real cluster \
-             would lose more work.",
-            first.at
-        ))
-    }
 }
 
 /// The GPU-hour totals that are used to compare pod schedulers.

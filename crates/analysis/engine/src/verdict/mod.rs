@@ -4,15 +4,14 @@
 //! [enough runs](ENOUGH), and a confidence interval that excludes zero. It depends only on its two sides.
 
 mod pair;
-mod terms;
 #[cfg(test)]
 mod tests;
 
 use serde::{Deserialize, Serialize};
+use switchyard_runs::terms::{Mismatch, Terms};
 use switchyard_scheduler::metrics::{self, Better, Paired};
 
 pub use self::pair::Pair;
-pub use self::terms::{Claim, IgnoredLimit, Mismatch, Terms};
 
 /// The minimum number of workloads for a conclusive result.
 pub const ENOUGH: usize = 5;

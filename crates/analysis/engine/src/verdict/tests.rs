@@ -1,6 +1,7 @@
 //! Verdicts on small samples, worked out by hand.
 
 use switchyard_model::JobId;
+use switchyard_runs::terms::IgnoredLimit;
 
 use super::*;
 

@@ -27,14 +27,14 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use switchyard_format::{Columns, aligned, capital};
 use switchyard_model::Price;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::terms::Mismatch;
 
 use super::Study;
 use super::bar::{Bar, row_label};
 use super::teams::TeamChange;
 use super::words::with_dollars;
 use crate::metric::Metric;
-use crate::recorded::Check;
-use crate::verdict::Mismatch;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Answer {

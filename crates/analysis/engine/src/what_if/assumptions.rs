@@ -10,25 +10,14 @@
 use std::sync::Arc;
 
 use switchyard_inputs::Error;
-use switchyard_model::{Fleet, Job, Parallelism, Reliability, Repair, Shape, SimDuration};
+use switchyard_model::{Job, Parallelism, Reliability, Repair, Shape, SimDuration};
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::question::Question;
+use switchyard_runs::resolve::needs_every_node;
 use switchyard_scheduler::{PlacementRule, Policy};
 use switchyard_workload::Workload;
 
 use super::Study;
-use super::question::Question;
-use crate::cluster::Cluster;
-
-/// Whether the workload is a single job that can't run while any node is down.
-///
-/// On a large cluster some node is always under repair, so that job would never restart. Replays and what-ifs then replace failed
-/// nodes immediately unless the user says otherwise, as the published ETTR formulas do.
-pub fn needs_every_node(fleet: &Fleet, workload: &Workload) -> bool {
-    let ([job], Some(node)) = (&workload.jobs[..], fleet.nodes().last()) else { return false };
-    let (asked, others) = (job.spec.shape.total(), fleet.capacity().minus(&node.capacity));
-    asked.gpus > others.gpus
-        || asked.cpus > others.cpus
-        || matches!(job.spec.shape, Shape::Nodes { nodes, .. } if nodes as usize >= fleet.nodes().len())
-}
 
 impl Study {
     /// The study that answers a question, and a note for each assumption that it adds.

@@ -10,13 +10,13 @@ use std::sync::Arc;
 use switchyard_format::{count, grouped};
 use switchyard_inputs::Error;
 use switchyard_model::{Limits, Quotas};
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::question::Change;
 
 use super::answer::mean;
 use super::measure::mean_of;
-use super::question::Change;
 use super::words::rounded;
 use super::{Executor, Study};
-use crate::cluster::Cluster;
 use crate::metric::Metric;
 use crate::trial::Trial;
 

@@ -1,12 +1,13 @@
 //! What limits an answer: the sentences that must follow its headline, and the period and load that it holds for.
 
 use switchyard_format::counted;
+use switchyard_runs::cluster::Jobs;
+use switchyard_runs::load::{OVERHEADS, OVERLOAD};
 
+use super::Study;
 use super::answer::{Answer, mean};
 use super::measure::price_of;
 use super::words::{amount, rounded};
-use super::{Jobs, Study};
-use crate::load::{OVERHEADS, OVERLOAD};
 use crate::metric::Metric;
 use crate::trial::Trial;
 

@@ -1,6 +1,10 @@
 //! Turns the runs of a baseline and a change into an answer: one finding, what it costs, and what else a reader must know.
 
 use switchyard_format::{capital, counted};
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::question::Change;
+use switchyard_runs::replay::{caveat, reservations_caveat};
+use switchyard_runs::terms::Mismatch;
 use switchyard_settings::Group;
 
 use super::answer::{Answer, cost_metric, mean};
@@ -8,15 +12,12 @@ use super::bar::Bar;
 use super::caveats::stopped;
 use super::labels::{label, opening};
 use super::measure::{mean_of, price_of};
-use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::amount;
 use super::{Study, failures, jobs, services};
-use crate::cluster::Cluster;
 use crate::metric::{Metric, MetricUnit, Place};
-use crate::replay::{caveat, reservations_caveat};
 use crate::trial::Trial;
-use crate::verdict::{ENOUGH, Mismatch};
+use crate::verdict::ENOUGH;
 
 fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
     let is_training = study.training_time().is_some();

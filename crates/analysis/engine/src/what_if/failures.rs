@@ -3,6 +3,7 @@
 use switchyard_format::{count, counted, listed};
 use switchyard_inputs::Error;
 use switchyard_model::{SimTime, with_cost};
+use switchyard_runs::cluster::Cluster;
 
 use super::answer::{cost_metric, mean};
 use super::bar::Bar;
@@ -10,7 +11,6 @@ use super::caveats::stopped;
 use super::measure::{mean_of, price_of};
 use super::words::{amount, rounded};
 use super::{Executor, Study};
-use crate::cluster::Cluster;
 use crate::metric::Metric;
 use crate::remedy;
 use crate::trial::Trial;

@@ -7,12 +7,12 @@ use switchyard_fabric::Hardware;
 use switchyard_format::counted;
 use switchyard_inputs::{Error, refuse};
 use switchyard_model::{Resources, Shape};
+use switchyard_runs::cluster::{Cluster, Jobs};
 use switchyard_settings::job_changes::stretch;
 use switchyard_settings::pool::Pool;
 use switchyard_workload::Workload;
 
-use super::{Jobs, Study};
-use crate::cluster::Cluster;
+use super::Study;
 
 /// Moves jobs to other hardware. Each keeps its GPUs and its work. With the same GPU model, its runtime and limit follow
 /// its step time, and another model needs a measured speedup. The jobs of a mix ask for their GPUs' share of a node, whatever that is.

@@ -1,12 +1,12 @@
 //! What an answer calls the change and its two sides.
 
 use switchyard_format::{count, counted, unit, units_of};
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::question::Change;
 use switchyard_workload::{LimitModel, LoadScale};
 
 use super::Study;
-use super::question::Change;
 use super::words::amount;
-use crate::cluster::Cluster;
 
 /// What a cluster is called next to its bars.
 pub(super) fn label(cluster: &Cluster, change: &Change) -> String {

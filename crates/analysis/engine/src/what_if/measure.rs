@@ -4,15 +4,15 @@ use std::sync::Arc;
 
 use switchyard_inputs::Error;
 use switchyard_model::{Price, SharedSort, SimTime};
+use switchyard_runs::cluster::{Cluster, Jobs};
+use switchyard_runs::load::Load;
+use switchyard_runs::replay::{Replayed, Under, has_teams, replay_unless};
 use switchyard_scheduler::{ReplayOptions, Run};
 use switchyard_workload::Workload;
 
-use super::{Jobs, Study};
-use crate::cluster::Cluster;
+use super::Study;
 use crate::executor::Executor;
-use crate::load::Load;
 use crate::metric::Metric;
-use crate::replay::{Replayed, Under, has_teams, replay_unless};
 use crate::runner::{self, Arm, Wanted};
 use crate::trial::{Context, Training, Trial};
 

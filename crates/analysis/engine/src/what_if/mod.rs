@@ -24,7 +24,6 @@ mod assumptions;
 mod bar;
 mod bottleneck;
 mod caveats;
-mod change;
 mod conclusion;
 mod failures;
 mod jobs;
@@ -32,7 +31,6 @@ mod labels;
 mod measure;
 
 pub mod parallel;
-mod question;
 mod recorded;
 mod request;
 mod search;
@@ -47,27 +45,25 @@ use std::fmt;
 use std::sync::Arc;
 
 pub use answer::{Answer, Curve, Point};
-pub use assumptions::needs_every_node;
 pub use bar::Bar;
 pub use jobs::check_speedup;
-pub use question::{Change, Question};
 pub use recorded::Recorded;
 pub use request::{Anonymized, WhatIf};
 use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
 use switchyard_inputs::{Error, StopCheck};
 use switchyard_model::{Oracle, SimDuration, SimTime};
+use switchyard_runs::cluster::{Cluster, Jobs, is_percentage};
+use switchyard_runs::question::{Change, Question};
+use switchyard_runs::recorded::{Ceiling, Check, enforce};
+use switchyard_runs::replay::Observer;
 use switchyard_scheduler::metrics::MetricsOptions;
 use switchyard_settings::job_changes::{JobChanges, stretch};
-use switchyard_settings::mix::Mix;
 use switchyard_workload::{Shake, Workload};
 pub use teams::TeamChange;
 
 use crate::anonymizer::Anonymizer;
-pub use crate::cluster::Cluster;
 use crate::executor::{Executor, in_order};
 pub use crate::metric::Metric;
-use crate::recorded::{Ceiling, Check, enforce};
-use crate::replay::Observer;
 
 /// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
 const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
@@ -79,17 +75,6 @@ fn shake_of(trace: &Workload) -> SimDuration {
     let ends = trace.jobs.iter().map(|job| job.spec.submit + Oracle::new().runtime(&job.truth));
     let is_short = ends.max().is_some_and(|end| end < SimTime::ZERO + TRACE_SHAKE.saturating_mul(10));
     if is_short { SimDuration::ZERO } else { TRACE_SHAKE }
-}
-
-/// Where the jobs of each run come from.
-#[derive(Clone, Debug)]
-pub enum Jobs {
-    /// Generated for the cluster, with the run's seed.
-    Mix(Mix),
-    /// Recorded, and already fitted to the cluster.
-    Trace(Arc<Workload>),
-    /// One workload for each of the study's seeds, already fitted to the cluster.
-    PerSeed(Vec<Arc<Workload>>),
 }
 
 /// A cluster with its jobs: the baseline that questions are asked about.
@@ -284,7 +269,7 @@ impl Study {
             return Ok(workload);
         }
         if let Some(speedup) =
-            side.applied_changes.speedup.filter(|_| job_changes.load.is_some_and(change::is_percentage))
+            side.applied_changes.speedup.filter(|_| job_changes.load.is_some_and(is_percentage))
         {
             // As in the baseline, a load refers to the runtimes before the speedup.
             let sped_up = workload.jobs.iter_mut().filter(|job| job.spec.shape.total().gpus > 0);

@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use switchyard_inputs::Error;
+use switchyard_runs::cluster::{Cluster, Jobs};
+use switchyard_runs::question::Question;
+use switchyard_runs::recorded::{Calibrated, Calibration, Ceiling, Check, History, Waits};
 use switchyard_workload::Workload;
 
 use super::answer::Answer;
-use super::{Cluster, Executor, Jobs, Question, Study};
-use crate::recorded::{Calibrated, Calibration, Ceiling, Check, History, Waits};
+use super::{Executor, Study};
 use crate::runner::{self, Arm, Wanted};
 
 /// What a study's trace recorded.

@@ -6,24 +6,27 @@ use switchyard_inputs::options::OverrunArg;
 use switchyard_inputs::site_files::give_rights;
 use switchyard_inputs::values::parse_value;
 use switchyard_inputs::{Error, Session, refuse};
+use switchyard_runs::cluster::{Cluster, Jobs};
+use switchyard_runs::file_names::FileNames;
+use switchyard_runs::question::{Change, Question};
+use switchyard_runs::recorded::Check;
+use switchyard_runs::replay::has_teams;
+use switchyard_runs::replicate::Replicate;
+use switchyard_runs::resolve::{Customize, Files, Inputs};
+use switchyard_runs::run_source::RunSource;
+use switchyard_runs::{ResolvedRun, RunRequest, unused};
 use switchyard_scheduler::Policy;
 use switchyard_scheduler::metrics::{MetricsOptions, SizeOf};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Effect, Group, OF_CONF, RunSpec, Setting, Unused, table};
 
-use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Stop, Study};
+use super::{Answer, Recorded, Stop, Study};
 use crate::anonymizer::Anonymizer;
 use crate::compare::Keep;
 use crate::comparison::Design;
 use crate::executor::Executor;
-use crate::file_names::FileNames;
-use crate::recorded::Check;
-use crate::replay::has_teams;
-use crate::replicate::Replicate;
-use crate::resolve::{Customize, Files, Inputs};
 use crate::runner::{self, Arm, Wanted};
 use crate::trial::Trial;
-use crate::{ResolvedRun, RunRequest, unused};
 
 /// The runs of the baseline and of the change, with their description.
 type Sides = (Design, Vec<Vec<Trial>>);
@@ -85,7 +88,7 @@ impl WhatIf {
             ResolvedRun::with_policy(request, variant, uses_queues, files, session)
         };
         let baseline = resolve(request.clone(), &mut files, session)?;
-        let mut study = baseline.study(session)?;
+        let mut study = Study::of_run(&baseline, session)?;
         study.stop = Stop(Some(session.stop_check()));
         let mut typed = changes.iter().flat_map(|text| Question::split_changes(text)).map(Question::split);
         // The value is either a file's name or the script itself.
@@ -127,7 +130,8 @@ impl WhatIf {
                 .slices
                 .is_none()
                 .then(|| switchyard_settings::list::Seeds(study.seeds.clone()));
-            let other = resolve(second, &mut files, session)?.with_jobs_of(&baseline).study(session)?;
+            let other =
+                Study::of_run(&resolve(second, &mut files, session)?.with_jobs_of(&baseline), session)?;
             study.cluster.alternative =
                 Some(Arc::new(Cluster { own_jobs: Some(other.jobs), ..other.cluster }));
         }
@@ -189,7 +193,7 @@ impl WhatIf {
             trace: (spec.mix.is_none() && input.generate.is_none())
                 .then(|| self.baseline.full_workload())
                 .transpose()?,
-            replicates: self.baseline.study_replicates()?,
+            replicates: Study::replicates(&self.baseline)?,
             limits: spec.limits.unwrap_or_default(),
             overrun: input.overrun.name(),
             slowdown: slowdown.rule(input.generate.as_ref()),
@@ -250,57 +254,57 @@ fn with_files_of(change: &Change, request: &RunRequest) -> Option<RunRequest> {
     Some(second)
 }
 
-impl ResolvedRun {
-    fn study_replicates(&self) -> Result<Vec<Replicate>, Error> {
-        let RunRequest { spec, input, replicates, .. } = &self.request;
+impl Study {
+    fn replicates(run: &ResolvedRun) -> Result<Vec<Replicate>, Error> {
+        let RunRequest { spec, input, replicates, .. } = &run.request;
         let is_trace = spec.mix.is_none() && input.generate.is_none();
         if replicates.slices.is_some() {
             return if is_trace {
-                Ok(self.replicates()?.0)
+                Ok(run.replicates()?.0)
             } else {
                 refuse!("in a what-if, --slices requires a trace; use --seeds")
             };
         }
-        let usual = || Study::usual_seeds(self.seed(), self.cluster.nodes(), is_trace);
+        let usual = || Study::usual_seeds(run.seed(), run.cluster.nodes(), is_trace);
         let seeds = replicates.seeds.as_ref().map_or_else(usual, |seeds| seeds.0.clone());
-        Ok(self.generated_with(&seeds).unwrap_or_else(|| seeds.into_iter().map(Replicate::Shaken).collect()))
+        Ok(run.generated_with(&seeds).unwrap_or_else(|| seeds.into_iter().map(Replicate::Shaken).collect()))
     }
 
     /// The baseline that what-if questions are asked about.
-    pub fn study(&self, session: &mut Session) -> Result<Study, Error> {
-        if self.request.input.overrun != OverrunArg::Kill {
+    pub fn of_run(run: &ResolvedRun, session: &mut Session) -> Result<Study, Error> {
+        if run.request.input.overrun != OverrunArg::Kill {
             return refuse!(
                 "--what-if always kills jobs at their time limit, so it can't be combined with --overrun"
             );
-        } else if self.pods().is_some() {
+        } else if run.pods().is_some() {
             return refuse!(
                 "--what-if needs a job trace, not pods; for generated jobs on these nodes, use --fleet with --mix"
             );
-        } else if self.has_initial_state() {
+        } else if run.has_initial_state() {
             return refuse!(
                 "--what-if starts with an empty cluster, so it can't use a scenario with an initial state"
             );
         }
-        let replicates = self.study_replicates()?;
-        let seeds = replicates.iter().map(|replicate| self.seed_of(replicate)).collect();
-        let (mut cluster, history) = (self.cluster.clone(), self.history(session));
+        let replicates = Study::replicates(run)?;
+        let seeds = replicates.iter().map(|replicate| run.seed_of(replicate)).collect();
+        let (mut cluster, history) = (run.cluster.clone(), run.history(session));
         let metrics = MetricsOptions {
-            slowdown: self.request.slowdown.rule(self.request.input.generate.as_ref()),
-            size: Some(SizeOf::natural(&self.fleet)),
+            slowdown: run.request.slowdown.rule(run.request.input.generate.as_ref()),
+            size: Some(SizeOf::natural(&run.fleet)),
             ..MetricsOptions::default()
         };
-        if let Some(mix) = self.mix(&mut cluster.job_changes)? {
-            session.say_all(self.mix_load_note());
+        if let Some(mix) = run.mix(&mut cluster.job_changes)? {
+            session.say_all(run.mix_load_note());
             return Ok(Study { metrics, ..Study::new(cluster, Jobs::Mix(mix), seeds) });
         }
 
         // All other jobs are fitted to the baseline once, so that a change applies on top of that.
         let speedup = cluster.speedup.on(cluster.conditions.hardware.as_ref());
         cluster.applied_changes = JobChanges { speedup, ..std::mem::take(&mut cluster.job_changes) };
-        let variant = self.variant();
+        let variant = run.variant();
         let mut fitted = |replicate: &Replicate| {
-            let instance = self.instance(&variant, replicate)?;
-            self.say_job_notes(&instance, session);
+            let instance = run.instance(&variant, replicate)?;
+            run.say_job_notes(&instance, session);
             if variant.grants_preemption {
                 give_rights(&mut cluster.site, &instance.workload.jobs, &instance.policy);
             }
@@ -314,16 +318,24 @@ impl ResolvedRun {
         let mut study =
             Study { metrics, allows_verdicts: history.is_none(), ..Study::new(cluster, jobs, seeds) };
         if let Some(history) = history {
-            let whole = self
+            let whole = run
                 .request
                 .replicates
                 .slices
-                .map(|_| self.instance(&variant, &Replicate::Whole))
+                .map(|_| run.instance(&variant, &Replicate::Whole))
                 .transpose()?;
             let unsliced = whole.map(|whole| Arc::new(whole.workload));
             study.recorded =
-                Some(Arc::new(Recorded { calibration: self.calibration(&history), history, unsliced }));
+                Some(Arc::new(Recorded { calibration: run.calibration(&history), history, unsliced }));
         }
         Ok(study)
+    }
+
+    /// Like [`of_run`](Self::of_run), for a run on the page. It reads the trace, if there is one.
+    pub fn of_source(source: &RunSource) -> Result<Study, Error> {
+        let session = &mut Session::default();
+        source.with_inputs(source.given_jobs()?, |inputs| {
+            Study::of_run(&source.resolve(&source.scenario.policy, inputs, session)?, session)
+        })
     }
 }

@@ -15,6 +15,8 @@ use std::collections::BTreeMap;
 use switchyard_format::{count, counted};
 use switchyard_inputs::{Error, refuse};
 use switchyard_model::SimDuration;
+use switchyard_runs::question::Change;
+use switchyard_runs::terms::{Claim, Mismatch};
 use switchyard_settings::MOST_NODES;
 
 use super::answer::{Answer, Curve, Point, cost_metric, mean};
@@ -23,13 +25,12 @@ use super::caveats::stopped;
 use super::conclusion::of_change;
 use super::failures::why_unfinished;
 use super::measure::{cost_of, mean_of};
-use super::question::Change;
 use super::searched::Searched;
 use super::words::{rounded, with_dollars};
 use super::{Executor, Study};
 use crate::metric::Metric;
 use crate::trial::Trial;
-use crate::verdict::{Claim, ENOUGH, Mismatch};
+use crate::verdict::ENOUGH;
 
 /// The checkpoint intervals that are tried, in minutes.
 pub(super) const INTERVALS: [u64; 10] = [5, 10, 20, 30, 60, 120, 180, 240, 480, 1_440];

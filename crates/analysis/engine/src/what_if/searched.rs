@@ -1,9 +1,10 @@
 //! The result of a search, which only becomes an answer once it has passed the gate.
 
+use switchyard_runs::terms::{Claim, Mismatch};
+
 use super::Study;
 use super::answer::{Answer, Curve};
 use crate::trial::Trial;
-use crate::verdict::{Claim, Mismatch};
 
 pub(super) struct Searched {
     /// What the search looks for, such as "size".

@@ -12,23 +12,23 @@
 //! demand above `max`, too few GPUs, node failures, or a scheduler that doesn't free the GPUs.
 
 use switchyard_format::{capital, count, counted};
-use switchyard_inputs::{Error, refuse};
+use switchyard_inputs::Error;
 use switchyard_model::{Service, ServicePlan, SimDuration, WHOLE_REPLICA, with_cost};
+use switchyard_runs::cluster::{Cluster, NO_SERVICE, reserved_gpus};
+use switchyard_runs::question::Change;
+use switchyard_runs::terms::Claim;
 
 use super::answer::{Answer, Curve, Point};
 use super::bar::Bar;
 use super::conclusion::of_change;
 use super::labels::label;
 use super::measure::{mean_of, price_of};
-use super::question::Change;
 use super::searched::Searched;
 use super::words::{amount, rounded};
 use super::{Executor, Study};
-use crate::cluster::Cluster;
 use crate::metric::Metric;
 use crate::services::SERVED_TARGET;
 use crate::trial::Trial;
-use crate::verdict::Claim;
 
 /// What an answer about services shows.
 pub(super) const METRICS: [Metric; 5] = [
@@ -44,51 +44,8 @@ pub(super) const USUAL_TRIES: usize = 8;
 /// enough replicas for its peak.
 const MAX_EARLY_MINUTES: u64 = 1_440;
 
-const NO_SERVICE: &str = "this question needs an inference service, such as service=chat:gpus=8,min=4,max=20";
-
 const fn minutes(minutes: u64) -> SimDuration {
     SimDuration::from_secs(60 * minutes)
-}
-
-/// The GPUs that the services hold at their maximum.
-fn reserved_gpus(services: &[Service]) -> u32 {
-    services.iter().fold(0, |sum, service| sum.saturating_add(service.gpus.saturating_mul(service.max)))
-}
-
-impl Cluster {
-    /// Applies the changes that concern all services.
-    pub(super) fn change_services(&mut self, change: &Change) -> Result<(), Error> {
-        let services = &self.conditions.services;
-        match *change {
-            Change::FixedSplit | Change::Early(_) if services.is_empty() => return refuse!("{NO_SERVICE}"),
-            Change::FixedSplit => {
-                if let Some(problem) = self.too_few_gpus()? {
-                    return refuse!("a fixed split is impossible, because {problem}");
-                }
-                self.conditions.services.iter_mut().for_each(|service| service.min = service.max);
-            }
-            Change::Early(early) => {
-                self.conditions.services.iter_mut().for_each(|service| service.early = early);
-            }
-            _ => {}
-        }
-        Ok(())
-    }
-
-    /// A clause, if the services don't fit at their maximum.
-    fn too_few_gpus(&self) -> Result<Option<String>, Error> {
-        let (needed, all) = (reserved_gpus(&self.conditions.services), self.build()?.capacity().gpus);
-        let [needed_text, all_text] = [needed, all].map(|gpus| count(gpus, "GPU"));
-        Ok((needed > all).then(|| {
-            format!("the services need {needed_text} at their maximum, but the cluster has {all_text}")
-        }))
-    }
-
-    /// How early all services scale up, if they agree.
-    pub(super) fn early(&self) -> Option<SimDuration> {
-        let (first, others) = self.conditions.services.split_first()?;
-        others.iter().all(|other| other.early == first.early).then_some(first.early)
-    }
 }
 
 /// `3,817 GPU-hours ($11,451)`.

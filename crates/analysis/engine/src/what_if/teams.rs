@@ -1,12 +1,11 @@
 //! What a change does to each team, and the sentences that say who gains and who pays.
 
 use serde::{Deserialize, Serialize};
-use switchyard_format::counted;
+use switchyard_format::{NOTHING, counted};
 
 use super::bar::Bar;
 use super::measure::price_of;
 use super::words::{amount, rounded, with_dollars};
-use crate::comparison::NOTHING;
 use crate::metric::Metric;
 use crate::teams::{self, TeamMetric, TeamResult};
 use crate::trial::Trial;

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::replay::{Replayed, replay};
+use switchyard_engine::trial::Trial;
 use switchyard_model::{
     FleetSpec, Job, JobId, JobSpec, Outcome, PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
+use switchyard_runs::replay::{Replayed, replay};
 use switchyard_scheduler::metrics::{MetricsOptions, ResourceTime};
 use switchyard_scheduler::{NamedPolicy, Overrun, Policy, ReplayOptions, SlowdownRule};
 use switchyard_traces::kubernetes::PodTrace;
@@ -38,7 +39,7 @@ fn gpu_seconds(seconds: u64) -> ResourceTime {
 fn a_job_waits_until_its_last_pod_is_bound() {
     let replayed =
         on_two_nodes("first-fit-fifo", &[job(1, 0, 1, 600, 600), job(2, 0, 2, 900, 900)], Overrun::Kill);
-    let trial = replayed.trial(SlowdownRule::CLASSICAL);
+    let trial = Trial::of_replay(&replayed, SlowdownRule::CLASSICAL);
     assert_eq!((trial.summary.mean_wait_secs, trial.summary.makespan_secs), (300.0, 1500.0));
     assert_eq!((trial.allocated.gpus, trial.pod_hours.stranded), (Some(0.8), 8.0 * 600.0 / 3600.0));
     assert_eq!((replayed.run.spans.len(), replayed.occupancy().spans.len()), (2, 3));
@@ -54,7 +55,7 @@ fn an_eviction_is_a_preemption_and_loses_the_work() {
     let mut urgent = job(2, 100, 2, 300, 300);
     Arc::make_mut(&mut urgent.spec).qos = PerMille(1000);
     let replayed = on_two_nodes("first-fit-preempt", &[job(1, 0, 2, 600, 600), urgent], Overrun::Kill);
-    assert_eq!(replayed.trial(SlowdownRule::CLASSICAL).summary.preemptions, 1);
+    assert_eq!(Trial::of_replay(&replayed, SlowdownRule::CLASSICAL).summary.preemptions, 1);
     assert_eq!((replayed.ledger.interrupted, replayed.ledger.jobs.completed), (gpu_seconds(16 * 100), 2));
 }
 
@@ -88,7 +89,8 @@ fn every_policy_does_all_the_work_and_overbooks_nothing() {
             .filter(|one| one.discipline.is_per_pod() || one.discipline.is_kubernetes())
         {
             let (of_pods, of_jobs) = (run(&policy, Some(&trace)), run(&policy, None));
-            let [one, other] = [&of_pods, &of_jobs].map(|run| run.trial(SlowdownRule::CLASSICAL).summary);
+            let [one, other] =
+                [&of_pods, &of_jobs].map(|run| Trial::of_replay(run, SlowdownRule::CLASSICAL).summary);
             assert_eq!(
                 (one.mean_wait_secs, of_pods.ledger.stranded),
                 (other.mean_wait_secs, of_jobs.ledger.stranded),
@@ -105,8 +107,9 @@ fn every_policy_does_all_the_work_and_overbooks_nothing() {
             );
             assert!(of_pods.curves(&workload.jobs).gpus.max() <= fleet.capacity().gpus.into());
         }
-        let wait =
-            run(&Policy::named("K0").unwrap(), None).trial(SlowdownRule::CLASSICAL).summary.mean_wait_secs;
+        let wait = Trial::of_replay(&run(&Policy::named("K0").unwrap(), None), SlowdownRule::CLASSICAL)
+            .summary
+            .mean_wait_secs;
         assert_eq!(wait.to_bits(), measure(&trace, "K0", None, 1)("mean_wait_s").mean.to_bits());
     }
 }

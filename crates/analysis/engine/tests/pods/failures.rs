@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use switchyard_engine::metric::Metric;
-use switchyard_engine::replay::{Replayed, replay_under};
+use switchyard_engine::trial::Trial;
 use switchyard_model::{
     FailureCause, FleetSpec, Job, NodeId, RecordedFault, Repair, Resources, Shape, SimDuration, SimTime,
 };
+use switchyard_runs::replay::{Replayed, replay_under};
 use switchyard_scheduler::{Conditions, NamedPolicy, Policy, ReplayOptions, SlowdownRule, Stopped};
 use switchyard_traces::kubernetes::PodTrace;
 use switchyard_workload::Workload;
@@ -39,7 +40,7 @@ fn one_outage() -> Conditions {
 /// The interruptions, the makespan in seconds, and the lost and down time in node-seconds.
 fn results(replayed: &Replayed) -> [u64; 4] {
     let goodput = replayed.goodput.as_ref().unwrap();
-    let makespan = Metric::Makespan.of(&replayed.trial(SlowdownRule::CLASSICAL)).unwrap();
+    let makespan = Metric::Makespan.of(&Trial::of_replay(replayed, SlowdownRule::CLASSICAL)).unwrap();
     let [lost, down] =
         [goodput.time().lost, replayed.ledger.down].map(|time| time.as_hours_f64() * 3_600.0 / 8.0);
     [goodput.interruptions(), makespan.round() as u64, lost.round() as u64, down.round() as u64]

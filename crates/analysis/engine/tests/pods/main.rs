@@ -9,12 +9,12 @@ mod recorded_traces;
 mod world;
 
 use switchyard_engine::metric::Metric;
-use switchyard_engine::replay::{jobs_of, replay};
-use switchyard_engine::replicate::reseeded;
 use switchyard_engine::runner::Wanted;
 use switchyard_engine::trial::Trial;
 use switchyard_kube::Profile;
 use switchyard_model::FleetSpec;
+use switchyard_runs::replay::{jobs_of, replay};
+use switchyard_runs::replicate::reseeded;
 use switchyard_scheduler::metrics::{MetricsOptions, Sample};
 use switchyard_scheduler::{Discipline, Policy, ReplayOptions};
 use switchyard_traces::kubernetes::PodTrace;

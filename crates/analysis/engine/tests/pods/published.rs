@@ -1,8 +1,8 @@
 //! Checks the published results of k8s-gpu-scheduler-lab's reference model and slurm-scheduler-lab's S0, to
 //! the printed digit.
 
-use switchyard_engine::pods::{self, Ending};
 use switchyard_model::FleetSpec;
+use switchyard_runs::pods::{self, Ending};
 
 use crate::{measure, policy, trace};
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_engine::pods::Ending;
-use switchyard_engine::replicate::reseeded;
 use switchyard_model::{FleetSpec, Job, SimDuration};
+use switchyard_runs::pods::Ending;
+use switchyard_runs::replicate::reseeded;
 use switchyard_sim::{Environment, Scenario, World};
 
 use crate::trace;
@@ -15,7 +15,7 @@ fn each_job_starts_at_the_same_microsecond_on_the_same_nodes() {
     for (jobs, policy) in [("default", "kubernetes"), ("light", "kubernetes-pack")] {
         let trace = trace(jobs, &FleetSpec::k8s_lab());
         let schedule =
-            switchyard_engine::pods::replay(&trace, &reseeded(&crate::policy(policy, None), 0, 0).discipline)
+            switchyard_runs::pods::replay(&trace, &reseeded(&crate::policy(policy, None), 0, 0).discipline)
                 .unwrap();
         let mut expected = BTreeMap::new();
         for span in schedule.spans.iter().filter(|span| span.ending == Ending::Finished) {

@@ -13,12 +13,12 @@ pub use replay::replay_page;
 use switchyard_drawing::Color;
 use switchyard_engine::anonymizer::Anonymizer;
 use switchyard_engine::comparison::{Compared, Comparison, Row, interval};
-use switchyard_engine::digest;
-use switchyard_engine::file_names::FileNames;
 use switchyard_engine::teams::TeamTable;
 use switchyard_engine::verdict::ENOUGH;
 use switchyard_format::html::{Table, cells, escaped};
 use switchyard_format::{capital, described, listed};
+use switchyard_runs::digest;
+use switchyard_runs::file_names::FileNames;
 use switchyard_scheduler::metrics::{INTERVAL_RULE, SIGN_TEST_RULE};
 pub use what_if::what_if_page;
 

@@ -2,9 +2,9 @@
 
 use switchyard_drawing::svg::{self, Theme};
 use switchyard_drawing::{Axis, Color, Line, LineChart, Plot};
-use switchyard_engine::recorded::{Check, Row};
 use switchyard_format::capital;
 use switchyard_format::html::{Table, cells, escaped};
+use switchyard_runs::recorded::{Check, Row};
 
 use super::WIDTH;
 use super::glance::key;

@@ -2,11 +2,11 @@
 
 use switchyard_drawing::svg;
 use switchyard_engine::anonymizer::Anonymizer;
-use switchyard_engine::file_names::FileNames;
-use switchyard_engine::recorded::Check;
-use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
 use switchyard_format::html::{Table, escaped};
+use switchyard_runs::file_names::FileNames;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::resolve::SingleRun;
 
 use super::{Source, document};
 use crate::brief::{self, Brief};

@@ -1,10 +1,10 @@
 //! A what-if's answer as a report: the finding and its cost first, and the statistics behind them last.
 
 use switchyard_engine::comparison::Comparison;
-use switchyard_engine::recorded::Fit;
 use switchyard_engine::what_if::{Anonymized, Answer, Bar, Curve, Metric};
 use switchyard_format::described;
 use switchyard_format::html::{Table, cells, escaped};
+use switchyard_runs::recorded::Fit;
 
 use super::{Source, all_figures, curves, document, forward, recorded, setup};
 use crate::chart;

@@ -1,11 +1,11 @@
 //! `switchyard compare --what-if`: the same jobs and failures, with something changed.
 
 use serde::Serialize;
-use switchyard_engine::RunRequest;
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::what_if::{Answer, WhatIf};
 use switchyard_inputs::pool;
 use switchyard_report::{brief, report};
+use switchyard_runs::RunRequest;
 use switchyard_settings::Unused;
 
 use super::CompareArgs;

@@ -30,7 +30,7 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
         session::new().open(history)?.read_jobs(&options, Keep::Nothing)?,
         &mut session::new(),
     );
-    let is_sample = switchyard_engine::recorded::is_sample(&workload);
+    let is_sample = switchyard_runs::recorded::is_sample(&workload);
     let backtest = Backtest::new(workload, site_files(args)?)?;
 
     let moments = backtest.moments(args.moments.into());

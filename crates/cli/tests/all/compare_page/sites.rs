@@ -5,10 +5,10 @@ use std::fs;
 
 use serde_json::json;
 use switchyard_controls::intent::{CompareIntent, File, FleetChoice};
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, NodeId, Resources, SimDuration, SimTime};
+use switchyard_runs::import::Import;
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::{Command, World};
 use switchyard_view::export::Export;
 

@@ -1,8 +1,8 @@
 //! The New cluster form and the command line that it offers give the same answer, to the last digit.
 
-use switchyard_engine::import::Import;
-use switchyard_engine::recorded::{Check, Fit, Missing};
 use switchyard_engine::what_if::Answer;
+use switchyard_runs::import::Import;
+use switchyard_runs::recorded::{Check, Fit, Missing};
 use switchyard_view::cluster_builder::{ClusterBuilder, answer};
 
 use super::*;

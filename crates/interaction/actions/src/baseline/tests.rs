@@ -1,8 +1,8 @@
 //! Tests the baseline on small cases with known results, and on the default cluster.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::{NodeId, ReplicaId, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::cluster_plan::FIRST_SEED;
 use switchyard_sim::Command;
 use switchyard_sim::sizes::FIRST_MOMENT;

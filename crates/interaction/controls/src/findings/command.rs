@@ -1,8 +1,8 @@
 //! The comparison behind some sides, as a plan for the engine and as a command line.
 
 use switchyard_engine::compare::{Plan, Subject};
-use switchyard_engine::what_if::{Change, Question};
 use switchyard_format::quoted;
+use switchyard_runs::question::{Change, Question};
 use switchyard_settings::table;
 
 use crate::scenes::side_by_side::Side;

@@ -4,16 +4,18 @@ use std::ops::Range;
 
 use switchyard_engine::compare::{Compare, Subject};
 use switchyard_engine::headline::rounded;
-use switchyard_engine::recorded::Check;
-use switchyard_engine::replay::caveat;
-use switchyard_engine::replicate::Replicate;
-use switchyard_engine::run_source::RunSource;
 use switchyard_engine::runner::{Arm, Footing, Wanted};
 use switchyard_engine::trial::Trial;
 use switchyard_engine::verdict::Pair;
-use switchyard_engine::what_if::{Change, Cluster, Study};
+use switchyard_engine::what_if::Study;
 use switchyard_format::capital;
 use switchyard_inputs::{Error, Session, refuse};
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::question::Change;
+use switchyard_runs::recorded::Check;
+use switchyard_runs::replay::caveat;
+use switchyard_runs::replicate::Replicate;
+use switchyard_runs::run_source::RunSource;
 
 use super::command::{self, is_same_policy, plan};
 use super::waits::{JobWaits, SizeRule};
@@ -258,7 +260,7 @@ fn what_if(
     change: &Change,
     check: &mut Option<Check>,
 ) -> Result<(Study, Cluster), Error> {
-    let plain = compare.experiment.run.study(&mut Session::default())?;
+    let plain = Study::of_run(&compare.experiment.run, &mut Session::default())?;
     let (study, own_check) = match plain.for_change(change) {
         // The other side's change may not apply to this side's scheduler, as with a script next to Kueue.
         Err(_) if side.change.is_none() => plain.for_change(&Change::MoreNodes(0))?,

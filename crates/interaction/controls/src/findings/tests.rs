@@ -1,8 +1,8 @@
 //! The findings on the examples, whose numbers were published or measured with the command.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_engine::run_source::RunSource;
-use switchyard_engine::verdict::Mismatch;
+use switchyard_runs::run_source::RunSource;
+use switchyard_runs::terms::Mismatch;
 
 use super::*;
 use crate::scenes::side_by_side::examples::ExampleRun;

@@ -3,13 +3,12 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use switchyard_engine::recorded;
-use switchyard_engine::replay::Replayed;
+use switchyard_actions::words::grouped;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::verdict::{Pair, Verdict};
 use switchyard_model::{CollectTree, Job, JobId, SharedSort, SimDuration, SimTime};
-
-use switchyard_actions::words::grouped;
+use switchyard_runs::recorded;
+use switchyard_runs::replay::Replayed;
 
 /// A job only counts as waiting longer if the difference is more than this.
 const NOTICEABLE_SECS: f64 = 60.0;

@@ -22,9 +22,9 @@ pub use parts::{
 use serde::{Deserialize, Serialize};
 pub use switchyard_actions::resolve::Cut;
 pub use switchyard_actions::your_job::JobIntent;
-pub use switchyard_engine::import::{FleetChoice, ImportIntent};
 pub use switchyard_exercises::raft_by_hand::RaftIntent;
 use switchyard_model::{NodeId, Price};
+pub use switchyard_runs::import::{FleetChoice, ImportIntent};
 use switchyard_sim::faults::FaultKind;
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 

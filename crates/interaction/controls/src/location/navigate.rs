@@ -1,16 +1,16 @@
 //! The inputs and outputs of a [`transition`](super::transition()).
 
-use switchyard_engine::run_source::RunSource;
+use switchyard_actions::entry::EntryId;
+use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::World;
 
 use super::{Display, FormKind, Lesson, Location, Presentation, Tool, Zoom};
 use crate::intent::{CutDirection, FullPage, MenuPlace, Tab};
 use crate::page_command::PageCommand;
 use crate::scenes::Scene;
-use switchyard_actions::entry::EntryId;
-use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::thing::Thing;
 
 /// Something that can change the location.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,15 +3,15 @@
 
 use std::rc::Rc;
 
-use switchyard_engine::run_source::{JobSource, RunSource};
+use switchyard_actions::testing::{job, scenario, world};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{NodeId, RackId};
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_sim::World;
 
 use super::*;
 use crate::intent::Intent;
 use crate::page_command::{PageCommand, admit};
-use switchyard_actions::testing::{job, scenario, world};
 
 /// Stands in for the app. Its run is a trace with recorded waits, and every load succeeds at once.
 #[derive(Clone)]

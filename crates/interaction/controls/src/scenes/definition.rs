@@ -1,7 +1,7 @@
 //! The fixed description of a scene.
 
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::{JobId, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::Setting;
 use switchyard_settings::cluster_plan::ClusterPlan;
 

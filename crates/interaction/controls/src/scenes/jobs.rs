@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::run_source::RunSource;
-use switchyard_model::SimTime;
-
-use super::{Definition, Driver, Exercise, JobPalette, OpenScene, Response, Scene, SceneRun, SceneSession};
-use crate::page_command::{PageCommand, RunCommand, SceneCommand};
 use switchyard_actions::resolve::Act;
 use switchyard_actions::words::{capitalised, counted, listed};
 use switchyard_exercises::job_table::{EXAMPLES, JobTable, Rule, TableIntent};
+use switchyard_model::SimTime;
+use switchyard_runs::run_source::RunSource;
+
+use super::{Definition, Driver, Exercise, JobPalette, OpenScene, Response, Scene, SceneRun, SceneSession};
+use crate::page_command::{PageCommand, RunCommand, SceneCommand};
 
 pub(super) static DEFINITION: Definition = Definition {
     session: Some(|keys| Ok(session(JobTable::read(keys)?))),

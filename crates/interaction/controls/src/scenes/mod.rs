@@ -32,7 +32,7 @@ mod session;
 pub mod side_by_side;
 
 use serde::{Deserialize, Serialize};
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_settings::table;
 

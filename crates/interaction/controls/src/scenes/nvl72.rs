@@ -6,8 +6,9 @@
 
 use std::ops::RangeInclusive;
 
-use switchyard_engine::run_source::{JobSource, RunSource};
+use switchyard_actions::intent_error::IntentError;
 use switchyard_model::{JobId, SimTime};
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource};
 
 use super::{
@@ -15,7 +16,6 @@ use super::{
 };
 use crate::intent::Intent;
 use crate::page_command::{PageCommand, RunCommand};
-use switchyard_actions::intent_error::IntentError;
 
 pub(super) static DEFINITION: Definition = Definition {
     session: Some(read),

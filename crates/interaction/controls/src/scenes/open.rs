@@ -2,8 +2,8 @@
 
 use std::any::Any;
 
-use switchyard_engine::run_source::RunSource;
-use switchyard_engine::what_if::{Change, Question};
+use switchyard_runs::question::{Change, Question};
+use switchyard_runs::run_source::RunSource;
 
 use super::side_by_side::{SIDE_KEYS, read_change};
 use super::{KeyError, KeyLookup, Scene, SceneRun, SceneSession, Worlds};

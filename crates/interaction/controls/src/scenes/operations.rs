@@ -3,8 +3,8 @@
 //! The short jobs end before the reaper's first verdict, and leave CPUs for a test job. Links name this run, so it must
 //! not change.
 
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_sim::{ListedJob, Scenario, WorkloadSource};
 
 use super::{Definition, Driver, Response, SceneRun, SceneSession};

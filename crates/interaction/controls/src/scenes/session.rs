@@ -3,14 +3,14 @@
 use std::any::Any;
 use std::fmt::Debug;
 
-use switchyard_engine::run_source::RunSource;
-use switchyard_model::SimTime;
-use switchyard_sim::World;
-
-use crate::page_command::PageCommand;
 use switchyard_actions::intent_error::IntentError;
 use switchyard_exercises::job_table::JobTable;
 use switchyard_exercises::raft_by_hand::Script;
+use switchyard_model::SimTime;
+use switchyard_runs::run_source::RunSource;
+use switchyard_sim::World;
+
+use crate::page_command::PageCommand;
 
 /// Returns the value of a link's key.
 pub type KeyLookup<'f, 'a> = &'f dyn Fn(&str) -> Option<&'a str>;

@@ -12,8 +12,8 @@ mod tests;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_model::{FleetSpec, Resources, SimTime};
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_sim::{Environment, ListedJob, Scenario, Timing, WorkloadSource};
 
 pub use self::examples::EXAMPLES;

@@ -3,9 +3,9 @@
 use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::Intent;
-use switchyard_engine::run_source::RunSource;
 use switchyard_incident::Component::{self, *};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::World;
 
 use super::{Finding, Investigation, Replay, clue};

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::Deserialize;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{Entry, METRICS, RIVALS, Score, Scorer, Scores};
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::run_source::RunSource;
 use switchyard_scheduler::{CustomError, CustomScheduler as _, Script};
 use switchyard_sim::{Policies, WorkloadSource};
 

@@ -3,10 +3,10 @@
 use serde::Deserialize;
 use switchyard_actions::thing::Thing;
 use switchyard_controls::intent::Intent;
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_json as json;
 use switchyard_model::{RackId, SimDuration, SimTime};
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource, World, node_names, scenario_syntax};
 use switchyard_traces::{Keep, ReadOptions, read_text};
 

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_controls::intent::{Intent, LabIntent, Tab};
 use switchyard_controls::resolve::resolve;
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::{Command, World};
 
 use super::Adjustment;

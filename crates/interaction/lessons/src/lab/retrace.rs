@@ -5,8 +5,8 @@ use std::sync::Arc;
 use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::timeline::is_flooded;
 use switchyard_controls::intent::{Intent, LabIntent};
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::{Intervention, Progress, World};
 
 use super::lookahead::{SLICE, run_to};

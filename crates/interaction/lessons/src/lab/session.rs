@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_controls::intent::{Intent, LabIntent};
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::{Command, Intervention, World};
 
 use super::challenge::Task;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_model::{Job, JobId, JobSpec, Shape, SimDuration, SimTime, Truth};
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_scheduler::{Policy, ReplayOptions, Span, replay};
 use switchyard_sim::{Scenario, World};
 

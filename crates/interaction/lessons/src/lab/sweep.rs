@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde::Deserialize;
 use serde::de::value::{Error, StrDeserializer};
 use serde_json::{Map, Value};
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::{Scenario, World, node_names, scenario_syntax};
 
 use super::diagram::Diagram;

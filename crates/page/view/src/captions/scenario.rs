@@ -2,7 +2,7 @@
 
 use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::words::clock;
-use switchyard_engine::scenario_file::end;
+use switchyard_runs::scenario_file::end;
 use switchyard_sim::{Scenario, World};
 
 use crate::captions::{Caption, Topic};

@@ -1,6 +1,6 @@
 //! Copies the change that an answer is about into the form.
 
-use switchyard_engine::what_if::{Change, Question};
+use switchyard_runs::question::{Change, Question};
 use switchyard_scheduler::Policy;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_settings::mix::Mix;

@@ -24,15 +24,18 @@ pub use preview::Preview;
 use recorded::CALIBRATE_KEY;
 use services::INFERENCE_KEY;
 use switchyard_controls::scenes::side_by_side::Side;
-use switchyard_engine::cluster_builder;
-use switchyard_engine::cluster_builder::{PlanFiles, Refusal};
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::{CalibrationChoice, RunSource};
+use switchyard_engine::what_if::Study;
 pub use switchyard_engine::what_if::parallel::Preliminary;
-pub use switchyard_engine::what_if::{Answer, Bar, Curve, Question, TeamChange};
-use switchyard_engine::what_if::{Change, Cluster};
+pub use switchyard_engine::what_if::{Answer, Bar, Curve, TeamChange};
 use switchyard_fabric::Hardware;
 use switchyard_model::Price;
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::cluster_builder;
+use switchyard_runs::cluster_builder::{PlanFiles, Refusal};
+use switchyard_runs::import::Import;
+use switchyard_runs::question::Change;
+pub use switchyard_runs::question::Question;
+use switchyard_runs::run_source::{CalibrationChoice, RunSource};
 use switchyard_settings::cluster_plan::{ClusterPlan, FIRST_SEED};
 use switchyard_settings::mix::{Mix, MixKind};
 use switchyard_settings::{Defaults, FrontEnd, JobOrigin, PolicySpec, Setting, table};
@@ -413,5 +416,5 @@ impl ClusterBuilder {
 /// # Errors
 /// When the question can't be asked of this run.
 pub fn answer(source: &RunSource, question: &Question) -> Result<Answer, switchyard_inputs::Error> {
-    source.study()?.answer(question, &mut switchyard_engine::executor::in_order)
+    Study::of_source(source)?.answer(question, &mut switchyard_engine::executor::in_order)
 }

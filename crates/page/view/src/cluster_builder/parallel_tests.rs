@@ -2,13 +2,13 @@
 #![allow(clippy::unwrap_used)]
 
 use std::collections::VecDeque;
-use switchyard_engine::what_if::Answer;
 
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::{JobSource, RunSource};
-use switchyard_engine::what_if::Question;
 use switchyard_engine::what_if::parallel::*;
+use switchyard_engine::what_if::{Answer, Study};
 use switchyard_inputs::input_file::InputFile;
+use switchyard_runs::import::Import;
+use switchyard_runs::question::Question;
+use switchyard_runs::run_source::{JobSource, RunSource};
 
 use crate::cluster_builder::{ClusterBuilder, answer};
 
@@ -83,7 +83,7 @@ fn a_preliminary_answer_is_the_answer_for_the_first_seeds() {
     assert_eq!(preliminaries.iter().map(|one| one.runs).collect::<Vec<_>>(), [1, 2, 3, 4]);
     assert_eq!(preliminaries[1].warning(), "Preliminary answer, based on 2 of 5 runs. It may still change.");
     for preliminary in preliminaries {
-        let mut study = case.0.study().unwrap();
+        let mut study = Study::of_source(&case.0).unwrap();
         study.seeds.truncate(preliminary.runs);
         let expected = study.answer(&case.1, &mut |count, task| (0..count).map(task).collect());
         assert_eq!(preliminary.answer, expected.unwrap());

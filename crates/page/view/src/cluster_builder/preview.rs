@@ -1,10 +1,10 @@
 //! A sketch of a planned cluster: its racks, with the first jobs on them.
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_engine::what_if::Cluster;
 use switchyard_engine::what_if::words::{amount, rounded};
 use switchyard_format::count;
 use switchyard_model::{Fleet, Job};
+use switchyard_runs::cluster::Cluster;
 use switchyard_settings::mix::Mix;
 
 /// The jobs that are submitted within this time are drawn.

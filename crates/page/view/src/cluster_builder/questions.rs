@@ -3,9 +3,10 @@
 use std::fmt::Display;
 
 use switchyard_controls::scenes::side_by_side::{Kind, Proposal};
-use switchyard_engine::what_if::{Change, Cluster};
 use switchyard_fabric::Hardware;
 use switchyard_model::Reliability;
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::question::Change;
 
 use super::other::OTHER_KEY;
 use super::services::SPLIT_QUESTION;

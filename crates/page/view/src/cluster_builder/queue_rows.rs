@@ -2,8 +2,8 @@
 
 use switchyard_actions::kubernetes::{SCHEDULERS, scheduler_name};
 use switchyard_actions::policy::policy_title;
-use switchyard_engine::cluster_builder::{request, variant};
 use switchyard_queues::Kind;
+use switchyard_runs::cluster_builder::{request, variant};
 use switchyard_scheduler::{Policy, check_queues};
 use switchyard_settings::table;
 

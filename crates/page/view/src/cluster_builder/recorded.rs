@@ -1,8 +1,8 @@
 //! A trace with recorded waits in the form: the Calibrate switch, and what the replay check hands over.
 
-use switchyard_engine::cluster_builder::{Refusal, request};
-use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_format::counted;
+use switchyard_runs::cluster_builder::{Refusal, request};
+use switchyard_runs::run_source::{CalibrationChoice, RunSource};
 use switchyard_settings::table;
 
 use super::{Choice, ClusterBuilder, Input, Row, Stage};

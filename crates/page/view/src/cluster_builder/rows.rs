@@ -1,11 +1,11 @@
 //! The fields of the New cluster form: their labels, choices and problems.
 
-use switchyard_engine::cluster_builder::{PlanFiles, Refusal, variant};
-use switchyard_engine::what_if::Cluster;
 use switchyard_engine::what_if::words::{amount, rounded};
 use switchyard_fabric::Hardware;
 use switchyard_format::count;
 use switchyard_model::{Reliability, Repair, SimDuration};
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::cluster_builder::{PlanFiles, Refusal, variant};
 use switchyard_settings::cluster_plan::{DEFAULT_NODES, stored_key};
 use switchyard_settings::mix::{Mix, MixKind};
 use switchyard_settings::pool::Pool;
@@ -41,7 +41,7 @@ pub(super) fn all(
     let nodes =
         cluster.as_ref().map_or_else(|_| builder.plan.spec.nodes.unwrap_or_else(listed), Cluster::nodes);
     let pool = cluster.as_ref().ok().and_then(|cluster| cluster.pool().ok());
-    let fleet = switchyard_engine::cluster_builder::sized_fleet(&builder.plan, given);
+    let fleet = switchyard_runs::cluster_builder::sized_fleet(&builder.plan, given);
     let gpus = fleet.iter().flat_map(|fleet| &fleet.classes).map(|class| class.count * class.node.gpus).sum();
     let form = JobChanges {
         builder,

@@ -1,8 +1,9 @@
 //! The New cluster form's fields for inference services, and the service that it starts with.
 
-use switchyard_engine::what_if::{Cluster, Question};
 use switchyard_model::{Service, SimDuration};
 use switchyard_queues::Team;
+use switchyard_runs::cluster::Cluster;
+use switchyard_runs::question::Question;
 use switchyard_settings::mix::Mix;
 use switchyard_settings::{PolicySpec, table};
 

@@ -1,7 +1,7 @@
 //! The command that the tab offers, and what it takes to run it.
 
 use switchyard_engine::compare::{Plan, Subject};
-use switchyard_engine::source_request::{FLEET_FILE, JOBS_FILE};
+use switchyard_runs::source_request::{FLEET_FILE, JOBS_FILE};
 
 pub fn line(subject: &Subject, plan: &Plan) -> String {
     if subject.source().is_snapshot() && !subject.replays_dump(plan) {

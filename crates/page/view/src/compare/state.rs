@@ -8,9 +8,9 @@ use switchyard_controls::intent::{CompareIntent, Download, Intent};
 use switchyard_controls::scenes::side_by_side::{OTHER_WORKLOADS, Pair, Side};
 use switchyard_engine::compare::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
 use switchyard_engine::compare::{Compared, Plan, Subject};
-use switchyard_engine::run_source::RunSource;
-use switchyard_engine::source_request::{FLEET_FILE, JOBS_FILE};
 use switchyard_model::Price;
+use switchyard_runs::run_source::RunSource;
+use switchyard_runs::source_request::{FLEET_FILE, JOBS_FILE};
 use switchyard_workload::LimitModel;
 
 use super::setup::Setup;

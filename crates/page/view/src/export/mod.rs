@@ -7,10 +7,10 @@ use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::words::{clock, day};
 use switchyard_controls::intent::File;
 use switchyard_drawing::svg;
-use switchyard_engine::Error;
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_format::{quoted, seconds};
+use switchyard_inputs::Error;
 use switchyard_model::SimTime;
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource, World};
 
 use crate::charts::ChartsView;

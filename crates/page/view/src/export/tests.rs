@@ -2,9 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::testing::pass;
-use switchyard_engine::run_source::JobSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, NodeId};
+use switchyard_runs::run_source::JobSource;
 use switchyard_sim::Command;
 use switchyard_traces::{ReadOptions, read};
 

@@ -262,7 +262,7 @@ mod tests {
 
     #[test]
     fn small_jobs_share_a_bar_and_a_failed_part_is_marked_on_its_node() {
-        let mut world = switchyard_engine::run_source::RunSource::small_cluster().world().unwrap();
+        let mut world = switchyard_runs::run_source::RunSource::small_cluster().world().unwrap();
         world.run_until(SimTime::from_secs(600), u64::MAX);
         let fault = r#"{"inject": {"fault": "nvswitch_failed", "node": "n14", "nvswitch": 0}}"#;
         world.apply(serde_json::from_str(fault).unwrap()).unwrap();

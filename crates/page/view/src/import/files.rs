@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use serde::Serialize;
-use switchyard_engine::import::{
-    Entry, FleetChoice, FleetOffer, Kind, QueueFiles, ReportLine, Scope, SizeQuestion, TraceReport, is_whole,
-};
 use switchyard_format::count;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::site_files::Role;
+use switchyard_runs::import::{
+    Entry, FleetChoice, FleetOffer, Kind, QueueFiles, ReportLine, Scope, SizeQuestion, TraceReport, is_whole,
+};
 use switchyard_settings::quotas::team_names;
 
 use super::FileList;
@@ -58,7 +58,7 @@ pub struct FileRow {
     /// The file's type in a few words.
     #[serde(skip)]
     pub kind: &'static str,
-    /// The button label for [`Use`](switchyard_engine::import::ImportIntent::Use), where that would change something.
+    /// The button label for [`Use`](switchyard_runs::import::ImportIntent::Use), where that would change something.
     #[serde(skip)]
     pub action: Option<&'static str>,
 }

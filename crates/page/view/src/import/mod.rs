@@ -12,10 +12,10 @@ use std::sync::Arc;
 pub use files::{ChosenTrace, FileRow, FilesView, ImportView, Section, Standing};
 pub use preview::{Arrivals, Preview, PreviewCluster};
 pub use size::{parse_size, size_prompt};
-use switchyard_engine::import::{Answer, Import, ImportIntent, MOST_FILES, Play, Request};
-use switchyard_engine::run_source::{BrowserClock, RunSource};
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_runs::import::{Answer, Import, ImportIntent, MOST_FILES, Play, Request};
+use switchyard_runs::run_source::{BrowserClock, RunSource};
 
 /// The opened files with their descriptions. It lends the files read-only, so that every change also updates those.
 #[derive(Debug, Default)]

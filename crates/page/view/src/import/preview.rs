@@ -1,11 +1,11 @@
 //! What the opened files would run: their cluster, and when their jobs were submitted.
 
-use switchyard_engine::import::Import;
-use switchyard_engine::prepared::Prepared;
-use switchyard_engine::run_source::RunSource;
 use switchyard_format::{count, listed_up_to, span, unit, units_of};
 use switchyard_model::calendar::{date_of, month_name_of, weekday_of};
 use switchyard_model::{Job, SimTime};
+use switchyard_runs::import::Import;
+use switchyard_runs::prepared::Prepared;
+use switchyard_runs::run_source::RunSource;
 use switchyard_scheduler::{Order, Policy};
 use switchyard_sim::World;
 

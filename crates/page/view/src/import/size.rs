@@ -1,10 +1,9 @@
 //! The question about the real size of a guessed cluster.
 
-use switchyard_engine::import::{FleetOffer, SizeQuestion};
-use switchyard_format::count;
-use switchyard_format::grouped;
+use switchyard_format::{count, grouped};
 use switchyard_inputs::slurm_conf::about;
 use switchyard_model::Resources;
+use switchyard_runs::import::{FleetOffer, SizeQuestion};
 
 pub fn size_prompt(question: &SizeQuestion) -> String {
     let Resources { cpus, gpus, .. } = question.guess.node;

@@ -2,7 +2,7 @@
 #![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use switchyard_engine::import::{FleetChoice, Output, Reader, Receiver, TraceReport};
+use switchyard_runs::import::{FleetChoice, Output, Reader, Receiver, TraceReport};
 
 use super::Standing::{Refused, Unused, Used};
 use super::*;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::resolve::conditions_of;
 use switchyard_model::{Repair, SimDuration, SimTime};
+use switchyard_runs::resolve::conditions_of;
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_scheduler::metrics::{Serving, Window};
 use switchyard_scheduler::queues::Queues;

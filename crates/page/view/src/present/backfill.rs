@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use serde_json::json;
 use switchyard_actions::words::counted;
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_model::{Fleet, SimTime};
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_scheduler::{ReplayOptions, replay};
 use switchyard_sim::World;
 

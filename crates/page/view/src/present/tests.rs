@@ -4,7 +4,7 @@
 use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_controls::intent::Cut;
 use switchyard_controls::resolve::resolve;
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::run_source::RunSource;
 use switchyard_sim::sizes::FIRST_MOMENT;
 
 use super::*;

@@ -321,7 +321,7 @@ mod tests {
 
     #[test]
     fn the_first_screen_has_short_reasons_and_its_reservation_is_in_the_gantt_chart() {
-        let mut world = switchyard_engine::run_source::RunSource::small_cluster().world().unwrap();
+        let mut world = switchyard_runs::run_source::RunSource::small_cluster().world().unwrap();
         for minute in 10..=35 {
             world.run_until(SimTime::from_secs(60 * minute), u64::MAX);
             let view = view(&world);

@@ -3,10 +3,10 @@
 #![allow(clippy::unwrap_used, clippy::float_cmp)]
 
 use serde_json::Value;
-use switchyard_engine::cluster_builder::PlanFiles;
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::{NodeId, SimTime};
 use switchyard_queues::{JobState, StepKind};
+use switchyard_runs::cluster_builder::PlanFiles;
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, Scenario};
 

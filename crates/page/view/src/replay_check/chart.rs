@@ -4,9 +4,9 @@ use std::ops::Range;
 
 use switchyard_actions::words::counted;
 use switchyard_drawing::{Area, Axis, Color, Dots, Line, LineChart};
-use switchyard_engine::recorded::{Check, Row, Stop, TOLERANCE, signed_percent};
 use switchyard_format::rounded;
 use switchyard_model::{SimTime, calendar};
+use switchyard_runs::recorded::{Check, Row, Stop, TOLERANCE, signed_percent};
 
 const DAY_SECS: f64 = 86_400.0;
 

@@ -9,10 +9,10 @@ pub use chart::{Chart, Miss, Outage, Period};
 pub use state::{CheckState, Effect};
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::counted;
-use switchyard_engine::import::SizeQuestion;
-use switchyard_engine::recorded::CheckReport;
-pub use switchyard_engine::recorded::{Calibrated, Fit, Gap, Missing, Row, Verdict};
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::import::SizeQuestion;
+use switchyard_runs::recorded::CheckReport;
+pub use switchyard_runs::recorded::{Calibrated, Fit, Gap, Missing, Row, Verdict};
+use switchyard_runs::run_source::RunSource;
 
 #[derive(Clone, Debug)]
 pub struct CheckView {

@@ -5,13 +5,13 @@ use std::sync::Arc;
 use switchyard_actions::words::moment;
 use switchyard_controls::intent::CheckIntent;
 use switchyard_engine::compare::Subject;
-use switchyard_engine::import::SizeQuestion;
-use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_model::SimTime;
+use switchyard_runs::import::SizeQuestion;
+use switchyard_runs::recorded::CheckReport;
+use switchyard_runs::run_source::{CalibrationChoice, RunSource};
 use switchyard_workload::LimitModel;
 
 use super::{Calibrated, CheckView, Results};
-use switchyard_engine::recorded::CheckReport;
 
 /// A side effect for the app to perform.
 #[derive(Debug)]

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use switchyard_controls::intent::{FleetChoice, FullPage, ImportIntent, Intent};
-use switchyard_engine::import::FleetOffer;
 use switchyard_format::count;
+use switchyard_runs::import::FleetOffer;
 
 use super::{ScenePanel, SceneView};
 use crate::captions::{Caption, Offer, Topic};

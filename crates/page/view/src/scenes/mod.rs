@@ -28,9 +28,9 @@ use switchyard_actions::twin::Twin;
 use switchyard_controls::intent::Intent;
 use switchyard_controls::scenes::{OpenScene, Scene, SceneSession};
 use switchyard_drawing::{Canvas, Rect, Swatch};
-use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::{NodeId, SimDuration, SimTime};
+use switchyard_runs::run_source::RunSource;
 use switchyard_scheduler::metrics::Window;
 use switchyard_sim::World;
 

@@ -4,8 +4,8 @@
 use switchyard_actions::testing::pass;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{LongestWait, Scorer};
-use switchyard_engine::run_source::JobSource;
 use switchyard_model::{JobId, SimTime};
+use switchyard_runs::run_source::JobSource;
 
 use super::*;
 use crate::layout::labels::labels;

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use switchyard_controls::intent::CompareIntent::{self, *};
 use switchyard_controls::intent::Download;
-use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::compare::{Plan, Subject};
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, Resources};
+use switchyard_runs::cluster_builder::PlanFiles;
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_view::compare::*;
 use switchyard_workload::LimitModel::AsGiven;
@@ -103,7 +103,7 @@ fn with_an_outage() -> RunSource {
     let text = "; MaxProcs: 1\n\
         1 0 0 3600 1 -1 -1 1 3600 -1 1 1 1 -1 -1 -1 -1 -1\n\
         2 3600 36000 3600 1 -1 -1 1 3600 -1 1 1 1 -1 -1 -1 -1 -1\n";
-    let mut import = switchyard_engine::import::Import::default();
+    let mut import = switchyard_runs::import::Import::default();
     import.add(vec![InputFile::new("t.swf", text.as_bytes())]);
     import.read_at_once();
     import.source(switchyard_controls::intent::FleetChoice::Derived, 1).unwrap()

@@ -5,11 +5,10 @@ use std::sync::Arc;
 
 use switchyard_controls::intent::{CheckIntent, FleetChoice};
 use switchyard_engine::compare::Subject;
-use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_runs::import::Import;
 use switchyard_sim::JobState;
-
 use switchyard_view::replay_check::{CheckState, Effect, Fit, Period, Remedy, Results};
 
 use super::Checker;

@@ -1,11 +1,12 @@
 //! A worker's part: repeats the study with the results that it knows, up to the first batch that it doesn't know.
 
 use switchyard_inputs::Error;
+use switchyard_runs::question::Question;
+use switchyard_runs::run_source::RunSource;
 
 use super::{Preliminary, Replayed, Reply, Request, Task};
-use crate::run_source::RunSource;
 use crate::trial::Trial;
-use crate::what_if::{Question, Study};
+use crate::what_if::Study;
 
 type Outcome = Result<Trial, String>;
 
@@ -20,7 +21,7 @@ pub struct Answerer {
 impl Answerer {
     /// Reads the run's files right away, so that all workers do that at the same time.
     pub fn new(source: &RunSource) -> Answerer {
-        Answerer { study: source.study(), known: Vec::new() }
+        Answerer { study: Study::of_source(source), known: Vec::new() }
     }
 
     /// # Errors

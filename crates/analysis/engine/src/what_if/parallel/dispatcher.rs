@@ -1,10 +1,11 @@
 //! The page's part: hands out replays to the workers, and passes their results on.
 
 use switchyard_inputs::input_file::InputFile;
+use switchyard_runs::question::Question;
+use switchyard_runs::run_source::RunSource;
 
 use super::{Preliminary, Replayed, Reply, Request, Task};
-use crate::run_source::RunSource;
-use crate::what_if::{Answer, Question};
+use crate::what_if::Answer;
 
 /// At most this many replays run at once.
 const MAX_REPLAYS: usize = 10;

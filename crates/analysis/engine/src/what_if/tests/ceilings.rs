@@ -3,9 +3,9 @@
 use rand::Rng as _;
 use serde_json::{Value, json};
 use switchyard_model::stream;
+use switchyard_runs::recorded::{Capped, Fit, History, Scope};
 
 use super::*;
-use crate::recorded::{Capped, Fit, History, Scope};
 
 const NODES: u32 = 16;
 const POLICIES: [&str; 4] = ["easy-machine", "slurm", "fcfs", "multifactor-slurm"];

@@ -5,7 +5,7 @@ use switchyard_fabric::{Hardware, Profiles};
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_model::{FleetSpec, NodeId, Oracle, Repair, Resources, Site};
 use switchyard_scheduler::{Conditions, Policy};
-use switchyard_settings::mix::MixKind;
+use switchyard_settings::mix::{Mix, MixKind};
 use switchyard_traces::{ReadOptions, read};
 use switchyard_workload::LoadScale;
 

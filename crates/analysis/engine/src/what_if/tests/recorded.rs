@@ -1,7 +1,8 @@
 //! Questions about a trace with recorded waits.
 
+use switchyard_runs::recorded::{Calibrated, Fit, History};
+
 use super::*;
-use crate::recorded::{Calibrated, Fit, History};
 
 /// Two one-hour jobs arrive together on each of ten days, and take turns on one node. On the fifth day, the cluster was down for
 /// `outage_hours`.

@@ -1,11 +1,11 @@
 //! Answers that would mislead without their period, their costs, their bottleneck or a caveat.
 
 use switchyard_model::{FailureCause, Limits, Qos, RecordedFault};
+use switchyard_runs::replay::replay_under;
 use switchyard_scheduler::{ReplayOptions, Span};
 use switchyard_settings::mix::MixKind;
 
 use super::*;
-use crate::replay::replay_under;
 
 const HOUR: f64 = 3_600.0;
 

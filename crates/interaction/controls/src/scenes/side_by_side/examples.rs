@@ -1,7 +1,7 @@
 //! The ready-made comparisons. Links name them, so their runs must not change.
 
-use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_model::FleetSpec;
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_settings::mix::Mix;
 use switchyard_settings::values;
 use switchyard_sim::sizes::page_scenario;

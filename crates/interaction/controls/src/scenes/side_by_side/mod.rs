@@ -13,8 +13,8 @@ mod worlds;
 
 use std::sync::Arc;
 
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
+use switchyard_runs::run_source::RunSource;
 use switchyard_scheduler::Policy;
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{PolicySpec, values};

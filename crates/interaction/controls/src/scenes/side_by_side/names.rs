@@ -1,14 +1,14 @@
 //! Names each side by what sets it apart from the other.
 
-use switchyard_engine::run_source::RunSource;
-use switchyard_engine::what_if::Change;
+use switchyard_actions::kubernetes::SCHEDULERS;
+use switchyard_actions::policy::policy_title;
+use switchyard_actions::words::{capitalised, counted};
+use switchyard_runs::question::Change;
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::OF_CONF;
 
 use super::proposals::SETTINGS;
 use super::{Pair, Side};
-use switchyard_actions::kubernetes::SCHEDULERS;
-use switchyard_actions::policy::policy_title;
-use switchyard_actions::words::{capitalised, counted};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SideName {

@@ -2,7 +2,7 @@
 
 use switchyard_actions::kubernetes::SCHEDULERS;
 use switchyard_actions::words::{capitalised, counted};
-use switchyard_engine::what_if::Change;
+use switchyard_runs::question::Change;
 use switchyard_scheduler::{Discipline, Policy};
 use switchyard_settings::{MOST_NODES, PolicySpec, values};
 

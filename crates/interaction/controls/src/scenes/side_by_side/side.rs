@@ -3,8 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
-use switchyard_engine::run_source::RunSource;
-use switchyard_engine::what_if::{Change, Question};
+use switchyard_runs::question::{Change, Question};
+use switchyard_runs::run_source::RunSource;
 use switchyard_settings::{PolicySpec, RunSpec, table};
 
 /// Stands for the run's own policy.

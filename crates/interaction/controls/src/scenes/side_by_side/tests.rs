@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_engine::compare::{Plan, Subject};
-use switchyard_engine::recorded::Calibration;
+use switchyard_runs::recorded::Calibration;
 use switchyard_sim::WorkloadSource;
 
 use super::*;

@@ -3,11 +3,12 @@
 use std::error::Error;
 use std::sync::Arc;
 
-use switchyard_engine::replicate::Replicate;
-use switchyard_engine::resolve::{conditions_of, start_with};
-use switchyard_engine::run_source::{JobSource, RunSource};
-use switchyard_engine::what_if::{Cluster, Jobs, Study};
+use switchyard_engine::what_if::Study;
 use switchyard_queues::Queues;
+use switchyard_runs::cluster::{Cluster, Jobs};
+use switchyard_runs::replicate::Replicate;
+use switchyard_runs::resolve::{conditions_of, start_with};
+use switchyard_runs::run_source::{JobSource, RunSource};
 use switchyard_settings::OF_CONF;
 use switchyard_sim::{Environment, Scenario, WorkloadSource, World};
 use switchyard_workload::generate::MOST_NODES;

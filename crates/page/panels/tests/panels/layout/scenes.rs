@@ -2,8 +2,8 @@
 
 use switchyard_actions::timeline::Timeline;
 use switchyard_controls::scenes::Scene;
-use switchyard_engine::cluster_builder::PlanFiles;
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::cluster_builder::PlanFiles;
+use switchyard_runs::run_source::RunSource;
 use switchyard_view::job_colors::JobColors;
 use switchyard_view::scenes::{Run, SceneViewer};
 use switchyard_view::situation::{Context, Situation};

@@ -1,9 +1,9 @@
 //! The New cluster form, with each kind of answer and with a problem.
 
 use switchyard_controls::intent::{ClusterBuilderIntent, Intent};
-use switchyard_engine::import::Import;
-use switchyard_engine::run_source::RunSource;
 use switchyard_panels::cluster_builder_ui;
+use switchyard_runs::import::Import;
+use switchyard_runs::run_source::RunSource;
 use switchyard_view::cluster_builder::{ClusterBuilder, ClusterBuilderView, Preliminary, answer};
 
 use super::{assert_complete, frame};

@@ -2,10 +2,10 @@
 
 use switchyard_controls::intent::{CheckIntent, FleetChoice};
 use switchyard_engine::compare::Subject;
-use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
 use switchyard_panels::replay_check_ui;
+use switchyard_runs::import::Import;
 use switchyard_view::replay_check::{CheckState, CheckView};
 use switchyard_worker::Checker;
 

@@ -5,8 +5,8 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::resolve::conditions_of;
 use switchyard_model::{FailureSource, NodeEvent, Outcome, RecordedFault, Reliability, SimDuration, SimTime};
+use switchyard_runs::resolve::conditions_of;
 use switchyard_scheduler::metrics::Window;
 use switchyard_scheduler::{Span, StepwiseReplay};
 use switchyard_sim::{Intervention, StretchKind, World};

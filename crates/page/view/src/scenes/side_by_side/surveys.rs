@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_controls::findings::{Findings, Question, Row};
 use switchyard_controls::scenes::side_by_side::{Pair, Side};
 use switchyard_engine::compare::Subject;
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::run_source::RunSource;
 
 /// How many earlier answers are kept, so that going back to one takes no time.
 const MOST_KEPT: usize = 32;

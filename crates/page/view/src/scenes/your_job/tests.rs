@@ -6,7 +6,7 @@ use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_actions::testing::pass;
 use switchyard_actions::timeline::Timeline;
 use switchyard_controls::resolve::resolve;
-use switchyard_engine::run_source::RunSource;
+use switchyard_runs::run_source::RunSource;
 use switchyard_scheduler::Wording;
 
 use super::*;

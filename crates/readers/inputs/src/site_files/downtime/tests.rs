@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::replicate::Replicate;
 use switchyard_model::{FleetSpec, Resources};
+use switchyard_runs::replicate::Replicate;
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_traces::{ReadOptions, read};

@@ -15,7 +15,7 @@ pub(crate) const fn is_interruption(outcome: Outcome) -> bool {
 }
 
 /// Whether any attempt was cut short. If not, all definitions of wait and utilization agree.
-pub(crate) fn has_interruptions(run: &Run) -> bool {
+pub fn has_interruptions(run: &Run) -> bool {
     run.spans.iter().any(|span| is_interruption(span.outcome) || span.attempt > 1)
 }
 
@@ -23,7 +23,7 @@ pub(crate) fn has_interruptions(run: &Run) -> bool {
 ///
 /// The usual metrics take a job's wait up to its last start. A long job that resumes after every failure would then seem to have
 /// waited for nearly all of its runtime.
-pub(crate) fn combined(run: &Run) -> Run {
+pub fn combined(run: &Run) -> Run {
     let mut spans: Vec<Span> = Vec::new();
     let mut indexes = BTreeMap::new();
     for span in &run.spans {
@@ -111,7 +111,7 @@ pub(crate) fn without_resumed_backfills(mut run: Run, suspended: &[usize]) -> Ru
 }
 
 /// The schedule in which the `suspended` spans count as delivered work, or `None` if there are none.
-pub(crate) fn with_turns_delivered(run: &Run, suspended: &[usize]) -> Option<Run> {
+pub fn with_turns_delivered(run: &Run, suspended: &[usize]) -> Option<Run> {
     let mut run = (!suspended.is_empty()).then(|| run.clone())?;
     for &index in suspended {
         (run.spans[index].outcome, run.spans[index].preempted_at) = (Outcome::Completed, None);
@@ -120,7 +120,7 @@ pub(crate) fn with_turns_delivered(run: &Run, suspended: &[usize]) -> Option<Run
 }
 
 /// The GPU time of these spans, or their CPU time on a cluster without GPUs.
-pub(crate) fn time_of(run: &Run, spans: &[usize]) -> ResourceTime {
+pub fn time_of(run: &Run, spans: &[usize]) -> ResourceTime {
     let resource = Resource::main(&run.capacity);
     let time =
         |span: &Span| ResourceTime::of(resource.amount(&span.placement.total()), span.end.since(span.start));
@@ -151,7 +151,7 @@ pub(crate) fn fractional_cpu_utilization(run: &Run, jobs: &[Job]) -> Option<f64>
 }
 
 /// The share of all GPU time that was free on nodes with at least one job. `None` on a cluster without GPUs.
-pub(crate) fn fragmentation(occupancy: &Run, fleet: &Fleet) -> Option<f64> {
+pub fn fragmentation(occupancy: &Run, fleet: &Fleet) -> Option<f64> {
     if !fleet.has_gpus() {
         return None;
     }

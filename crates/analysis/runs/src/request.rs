@@ -1,4 +1,4 @@
-//! What a front end asks the engine for, and the same as a command line.
+//! What a front end asks for, and the same request as a command line.
 
 use std::path::{Path, PathBuf};
 
@@ -9,7 +9,7 @@ use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
 use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_settings::{Defaults, FrontEnd, PolicySpec, RunSpec, Setting, table};
 
-use crate::what_if::Question;
+use crate::question::Question;
 
 const HARDWARE_FILE: &str = "switchyard-hardware.json";
 const SCRIPT_FILE: &str = "switchyard-scheduler.rhai";

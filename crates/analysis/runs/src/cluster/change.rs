@@ -14,11 +14,11 @@ use switchyard_settings::quotas::team_names;
 use switchyard_settings::{Group, JobOrigin, Prices, RunSpec, Unused, Usage, Variant, table};
 use switchyard_workload::{LimitModel, LoadScale};
 
-use super::question::{Change, Question};
 use crate::cluster::Cluster;
+use crate::question::{Change, Question};
 
 /// Whether a load replaces the baseline's, unlike a factor, which multiplies it.
-pub(super) const fn is_percentage(load: LoadScale) -> bool {
+pub const fn is_percentage(load: LoadScale) -> bool {
     !matches!(load, LoadScale::Times(_))
 }
 
@@ -190,7 +190,7 @@ impl Cluster {
     }
 
     /// Without failures, checkpoints only cost time, so the search for the best interval assumes a typical failure rate.
-    pub(super) fn baseline_for(&self, question: &Question) -> Cluster {
+    pub fn baseline_for(&self, question: &Question) -> Cluster {
         let mut baseline = self.clone();
         if *question == Question::BestCheckpoint && !self.conditions.reliability.has_failures() {
             baseline.conditions.reliability.failure_rate = Reliability::RSC1_RATE;

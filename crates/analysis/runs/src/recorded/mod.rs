@@ -14,7 +14,7 @@ mod tests;
 mod words;
 
 pub use calibration::{Calibration, Stop};
-pub(crate) use ceilings::enforce;
+pub use ceilings::enforce;
 pub use ceilings::{Capped, Ceiling, Scope};
 pub use check::{Calibrated, Check, Fit, Missing, Row, TOLERANCE};
 pub use history::{History, Replay, Verified, Waits, has_waits, is_guess};

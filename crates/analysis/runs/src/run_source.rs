@@ -10,6 +10,7 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
 use switchyard_scheduler::Policy;
+use switchyard_sim::sizes::{page_scenario, yard_scenario};
 use switchyard_sim::{Intervention, Scenario, WorkloadSource};
 use switchyard_traces::drop_assumed_cpus;
 use switchyard_workload::{Report, Workload};
@@ -20,7 +21,6 @@ use crate::prepared::Prepared;
 use crate::recorded::History;
 use crate::resolve::start_with;
 use crate::{RunRequest, recorded};
-use switchyard_sim::sizes::{page_scenario, yard_scenario};
 
 /// The maximum total file size to read within one frame.
 const MOST_AT_ONCE: u64 = 512 << 10;
@@ -99,7 +99,7 @@ impl RunSource {
         Self::of_request(RunRequest::for_scenario(&scenario, &jobs), scenario, jobs)
     }
 
-    pub(crate) fn of_request(request: RunRequest, scenario: Scenario, jobs: JobSource) -> Self {
+    pub fn of_request(request: RunRequest, scenario: Scenario, jobs: JobSource) -> Self {
         RunSource {
             request: Box::new(request),
             scenario,

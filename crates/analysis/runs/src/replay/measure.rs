@@ -3,14 +3,12 @@
 use std::borrow::Cow;
 
 use switchyard_model::{Fleet, Job};
+use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Curves, Metrics, MetricsOptions};
-use switchyard_scheduler::{Run, SlowdownRule};
 
 use super::Replayed;
 use crate::attempts;
 use crate::packing::Packing;
-use crate::teams::TeamResult;
-use crate::trial::{PodHours, Trial};
 
 impl Replayed {
     /// The schedule with one span for each job, whose wait is the time from `submit` to `start`.
@@ -34,61 +32,9 @@ impl Replayed {
         self.pods.as_ref().map(|(_, pods)| pods.into()).or_else(with_replicas)
     }
 
-    /// The usual metrics.
-    pub fn trial(&self, slowdown: SlowdownRule) -> Trial {
-        let suspended = attempts::time_of(self.occupancy(), &self.suspended).min(self.ledger.saved);
-        let mut trial = Trial::of(&self.run, slowdown);
-        trial.utilization = self.ledger.allocated().share_of(self.ledger.capacity);
-        // A job's pods can be interrupted separately, so only their own spans say what was allocated.
-        trial.has_interruptions |= self.pods.is_some() && self.ledger.interrupted != self.ledger.saved;
-        if trial.has_interruptions && self.pods.is_some() && trial.allocated.gpus.is_some() {
-            trial.allocated.gpus = Some(trial.utilization);
-        }
-        if let Some(share) = self.cpu_utilization {
-            trial.set_cpu_utilization(share);
-        }
-        if let Some((run, _)) = &self.with_replicas {
-            trial.take_utilization(&Trial::of(run, slowdown));
-        }
-        if let Some(run) = attempts::with_turns_delivered(self.occupancy(), &self.suspended) {
-            trial.effective = Trial::of(&run, slowdown).effective;
-        }
-        if let Some(pending) = &self.pending_at_stop {
-            trial.set_pending_at_stop(&pending.stats);
-            trial.size_bands = pending.size_bands;
-        }
-        Trial {
-            pod_hours: PodHours {
-                is_by_pod: self.pods.is_some() || self.queue_notes.is_some(),
-                stranded: self.stranded.as_hours_f64(),
-                lost: (self.ledger.interrupted - suspended).as_hours_f64(),
-                saved: (self.ledger.saved - suspended).as_hours_f64(),
-            },
-            takes_turns: self.takes_turns,
-            terms: self.terms.clone(),
-            capacity_hours: self.ledger.capacity.as_hours_f64(),
-            allocated_hours: self.ledger.allocated().as_hours_f64(),
-            timed_out: self.ledger.jobs.timed_out,
-            down_hours: self.ledger.down.as_hours_f64(),
-            down_share: self.ledger.down.share_of(self.ledger.capacity),
-            fragmentation: attempts::fragmentation(self.occupancy(), &self.fleet),
-            goodput: self.goodput.clone(),
-            serving: self.serving.clone(),
-            stopped: self.stopped,
-            queue_notes: self.queue_notes.clone().unwrap_or_default(),
-            script_notes: self.script_notes.clone(),
-            ..trial
-        }
-    }
-
     /// How well the jobs' GPUs were packed, if the cluster has any. `jobs` are those of the workload.
     pub fn packing(&self, jobs: &[Job]) -> Option<Packing> {
         self.fleet.has_gpus().then(|| Packing::of(&self.run, &self.fleet, jobs, self.pod_schedule.as_ref()))
-    }
-
-    /// The results of each account, by name. `jobs` are those of the workload.
-    pub fn teams(&self, jobs: &[Job]) -> Vec<TeamResult> {
-        TeamResult::all(jobs, &self.run, &self.lost, self.pending_at_stop.as_ref())
     }
 
     /// All metrics. `jobs` are those of the workload.

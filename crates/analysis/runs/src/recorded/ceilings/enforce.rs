@@ -10,7 +10,7 @@ use super::{Capped, Ceiling, Scope};
 /// An account above all others, whose limits per user cover a user's jobs in every account.
 const ALL_ACCOUNTS: &str = "inferred-limits";
 
-pub(crate) fn enforce(ceilings: &[Ceiling], jobs: &[Job], site: &mut Site) {
+pub fn enforce(ceilings: &[Ceiling], jobs: &[Job], site: &mut Site) {
     for ceiling in ceilings {
         let mut seen = BTreeSet::new();
         for job in jobs.iter().map(|job| &*job.spec).filter(|job| ceiling.covers(job)) {

@@ -1,6 +1,8 @@
 //! The nodes, site, policy and conditions of a resolved run.
 
+mod change;
 mod resize;
+mod services;
 
 use std::sync::Arc;
 
@@ -9,15 +11,28 @@ use switchyard_inputs::{Error, refuse};
 use switchyard_model::{Fleet, FleetSpec, Price, Reliability, Site};
 use switchyard_queues::QueueStatus;
 use switchyard_scheduler::{Conditions, Policy, check_queues};
-use switchyard_settings::RunSpec;
 use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::mix::Mix;
 use switchyard_settings::pool::Pool;
 use switchyard_settings::quotas::team_names;
-use switchyard_settings::{MOST_NODES, Prices, Speedup};
+use switchyard_settings::{MOST_NODES, Prices, RunSpec, Speedup};
+use switchyard_workload::Workload;
 
+pub use self::change::is_percentage;
 use self::resize::resize;
+pub use self::services::{NO_SERVICE, reserved_gpus};
 use crate::recorded::Calibration;
-use crate::what_if::Jobs;
+
+/// Where the jobs of each run come from.
+#[derive(Clone, Debug)]
+pub enum Jobs {
+    /// Generated for the cluster, with the run's seed.
+    Mix(Mix),
+    /// Recorded, and already fitted to the cluster.
+    Trace(Arc<Workload>),
+    /// One workload for each of the study's seeds, already fitted to the cluster.
+    PerSeed(Vec<Arc<Workload>>),
+}
 
 /// Everything about a run except for its jobs and its seed.
 #[derive(Clone, Debug)]
@@ -78,7 +93,7 @@ impl Cluster {
     }
 
     /// Applies the settings for hardware, failures, checkpoints and services.
-    pub(crate) fn apply_conditions(&mut self, spec: &RunSpec) {
+    pub fn apply_conditions(&mut self, spec: &RunSpec) {
         spec.apply_to_conditions(&mut self.conditions);
         self.has_default_restart &= spec.restart.is_none();
         self.assume_restart();

@@ -14,9 +14,9 @@ use crate::cluster::Cluster;
 use crate::replay::Replayed;
 
 /// The lowest load that is shown as 100%.
-pub(crate) const OVERLOAD: f64 = 0.995;
+pub const OVERLOAD: f64 = 0.995;
 /// What the effective load adds to the offered one.
-pub(crate) const OVERHEADS: &str = "checkpoints, repeated work, slowdowns and nodes under repair";
+pub const OVERHEADS: &str = "checkpoints, repeated work, slowdowns and nodes under repair";
 
 fn work_secs(job: &Job) -> f64 {
     let (runtime, limit) = (Oracle::new().runtime(&job.truth), job.spec.limit);
@@ -38,7 +38,7 @@ pub(crate) fn demand(jobs: &[Job], amount: &dyn Fn(Resources) -> u32) -> Option<
 
 /// An offered load, as shares of the nodes that aren't spares.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Load {
+pub struct Load {
     /// The share that a mix's training run holds. Overheads make that run longer, but no larger.
     training: f64,
     others: f64,
@@ -50,7 +50,7 @@ fn share_in_service(cluster: &Cluster) -> f64 {
 
 impl Load {
     /// The higher of the loads on the CPUs and on the GPUs.
-    pub(crate) fn of_trace(jobs: &[Job], cluster: &Cluster) -> Option<Load> {
+    pub fn of_trace(jobs: &[Job], cluster: &Cluster) -> Option<Load> {
         let capacity = cluster.build().ok()?.capacity();
         let share = |amount: &dyn Fn(Resources) -> u32| {
             let runnable = |request| if capacity.covers(&request) { amount(request) } else { 0 };
@@ -60,7 +60,7 @@ impl Load {
     }
 
     /// The load of `jobs`, which `mix` generated for `pool` with `seed`, and which may have been changed since.
-    pub(crate) fn of_mix(mix: &Mix, pool: &Pool, seed: u64, jobs: &[Job], cluster: &Cluster) -> Option<Load> {
+    pub fn of_mix(mix: &Mix, pool: &Pool, seed: u64, jobs: &[Job], cluster: &Cluster) -> Option<Load> {
         // A mix begins with a burst that isn't part of its load, so its own load is scaled by what has changed.
         let generated = mix.generate(pool, seed).ok()?;
         let has_gpus = pool.node.gpus > 0;
@@ -77,7 +77,7 @@ impl Load {
     }
 
     /// The offered and the effective load in a replay of `jobs`. Both include the GPUs that model replicas held.
-    pub(crate) fn in_replay(self, jobs: &[Job], cluster: &Cluster, replayed: &Replayed) -> [f64; 2] {
+    pub fn in_replay(self, jobs: &[Job], cluster: &Cluster, replayed: &Replayed) -> [f64; 2] {
         let services = replayed.serving.as_ref().map_or(0.0, |serving| {
             (serving.gpu_time.serving + serving.gpu_time.loading).share_of(serving.gpu_time.total())
         });

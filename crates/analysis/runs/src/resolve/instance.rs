@@ -1,23 +1,20 @@
 //! One policy on one workload of a resolved run, and its replay.
 
 use std::sync::Arc;
-use switchyard_inputs::refuse;
-use switchyard_settings::job_changes::JobChanges;
-use switchyard_workload::scale_to;
 
 use switchyard_fabric::Profiles;
 use switchyard_inputs::site_files::{Fitted, fit, give_rights};
-use switchyard_inputs::{Error, Session};
-use switchyard_model::{Fleet, Names, Repair, SimDuration, Site};
+use switchyard_inputs::{Error, Session, refuse};
+use switchyard_model::{Fleet, Names, Repair, Shape, SimDuration, Site};
 use switchyard_scheduler::{Conditions, Policy, Progress, ReplayOptions, StepwiseReplay};
+use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Unused, Variant};
-use switchyard_workload::Workload;
+use switchyard_workload::{Workload, scale_to};
 
 use super::{Customize, Files, ResolvedRun};
 use crate::recorded::{Calibration, Check, Waits};
 use crate::replay::{Observer, Replayed, Under, replay_unless};
 use crate::replicate::{Replicate, reseeded};
-use crate::what_if::needs_every_node;
 use crate::{RunRequest, unused};
 
 /// Everything that differs between the replays of a run.
@@ -38,6 +35,18 @@ impl Instance {
             calibration.apply(&mut self.workload, Arc::make_mut(&mut self.site), fleet);
         }
     }
+}
+
+/// Whether the workload is a single job that can't run while any node is down.
+///
+/// On a large cluster some node is always under repair, so that job would never restart. Replays and what-ifs then replace failed
+/// nodes immediately unless the user says otherwise, as the published ETTR formulas do.
+pub fn needs_every_node(fleet: &Fleet, workload: &Workload) -> bool {
+    let ([job], Some(node)) = (&workload.jobs[..], fleet.nodes().last()) else { return false };
+    let (asked, others) = (job.spec.shape.total(), fleet.capacity().minus(&node.capacity));
+    asked.gpus > others.gpus
+        || asked.cpus > others.cpus
+        || matches!(job.spec.shape, Shape::Nodes { nodes, .. } if nodes as usize >= fleet.nodes().len())
 }
 
 impl ResolvedRun {
@@ -151,7 +160,7 @@ impl ResolvedRun {
     }
 
     /// Like [`replay`](Self::replay), under other conditions.
-    pub(crate) fn replay_with(
+    pub fn replay_with(
         &self,
         instance: &Instance,
         conditions: Option<&Conditions>,

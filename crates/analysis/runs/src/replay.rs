@@ -2,6 +2,7 @@
 
 mod caveats;
 mod measure;
+mod queue_notes;
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -19,11 +20,11 @@ use switchyard_traces::kubernetes::{PodJob, PodTrace};
 use switchyard_workload::Workload;
 
 pub use self::caveats::{caveat, ignores_reservations, reservations_caveat};
+pub use self::queue_notes::QueueNotes;
 use crate::attempts;
 use crate::overload::OverloadWatch;
 use crate::pods::{self, PodResults, PodSchedule};
-use crate::trial::QueueNotes;
-use crate::verdict::{IgnoredLimit, Terms};
+use crate::terms::{IgnoredLimit, Terms};
 use crate::waits::PendingAtStop;
 
 #[derive(Debug, thiserror::Error)]
@@ -59,28 +60,28 @@ pub struct Replayed {
     /// Why the replay ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
     pub terms: Terms,
-    fleet: Arc<Fleet>,
+    pub fleet: Arc<Fleet>,
     /// The jobs that had started, and were pending again when the replay ended.
     requeued: Vec<JobId>,
-    pending_at_stop: Option<PendingAtStop>,
-    /// See [`Trial::takes_turns`](crate::trial::Trial::takes_turns).
-    takes_turns: bool,
+    pub pending_at_stop: Option<PendingAtStop>,
+    /// Whether a custom scheduler has preempted jobs.
+    pub takes_turns: bool,
     /// The spans of the [`occupancy`](Self::occupancy) that ended in a suspension.
-    suspended: Vec<usize>,
+    pub suspended: Vec<usize>,
     /// After a replay pod by pod: a span and a job for each time that a pod worked.
-    pods: Option<(Run, Vec<Job>)>,
+    pub pods: Option<(Run, Vec<Job>)>,
     /// The pods and their schedule, after such a replay.
     pod_schedule: Option<(PodTrace, PodSchedule)>,
     /// In a run with services: the spans of all jobs, and the jobs of the model replicas.
-    with_replicas: Option<(Run, Vec<Job>)>,
+    pub with_replicas: Option<(Run, Vec<Job>)>,
     /// The share of CPU time that was allocated, if some requests aren't the whole CPUs that spans have.
-    cpu_utilization: Option<f64>,
+    pub cpu_utilization: Option<f64>,
     /// The GPU time that pods held before the rest of their job was bound, whether they worked or not.
-    stranded: ResourceTime,
+    pub stranded: ResourceTime,
     /// The GPU-hours that preemptions have cost each job.
-    lost: BTreeMap<JobId, f64>,
+    pub lost: BTreeMap<JobId, f64>,
     /// Caveats about the queues, under Kueue, Volcano or KAI.
-    queue_notes: Option<QueueNotes>,
+    pub queue_notes: Option<QueueNotes>,
     /// The warnings about the policy's script, and what it printed.
     pub script_notes: Vec<String>,
 }
@@ -140,7 +141,7 @@ pub struct Observer<'a> {
 }
 
 impl Observer<'_> {
-    pub(crate) const NONE: Observer<'static> = Observer { should_stop: &|| false, warn: None };
+    pub const NONE: Observer<'static> = Observer { should_stop: &|| false, warn: None };
 }
 
 /// Like [`replay`], with an observer that can stop it.
@@ -376,15 +377,15 @@ impl Replayed {
     }
 }
 
-impl From<Error> for crate::Error {
-    fn from(error: Error) -> crate::Error {
+impl From<Error> for switchyard_inputs::Error {
+    fn from(error: Error) -> switchyard_inputs::Error {
         match error {
             Error::Jobs(error) => error.into(),
             Error::Pods(error) => error.into(),
             Error::Memory(error) => error.into(),
-            Error::Interrupted => crate::Error::Interrupted,
+            Error::Interrupted => switchyard_inputs::Error::Interrupted,
             Error::PartFaultsOfPods { .. } | Error::ServicesOfPods { .. } => {
-                crate::Error::Usage(error.to_string())
+                switchyard_inputs::Error::Usage(error.to_string())
             }
         }
     }

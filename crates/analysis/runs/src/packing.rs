@@ -12,15 +12,15 @@ use crate::pods::{PodSchedule, PodSpan, as_jobs, next_tick};
 /// A ratio of waits means nothing if single-GPU jobs wait less than this.
 const MIN_SMALL_WAIT_SECS: f64 = 30.0;
 
-/// The values behind the [metrics](crate::metric::Metric) of packing and starvation.
+/// The values behind the metrics of packing and starvation.
 #[derive(Clone, Copy, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Packing {
-    pub(crate) fragmentation_a: f64,
-    pub(crate) fragmentation_b: f64,
+    pub fragmentation_a: f64,
+    pub fragmentation_b: f64,
     /// For nodes, racks and switches.
-    pub(crate) fragmentation_c: [f64; 3],
-    pub(crate) starvation: Option<f64>,
-    pub(crate) size_wait_rho: Option<f64>,
+    pub fragmentation_c: [f64; 3],
+    pub starvation: Option<f64>,
+    pub size_wait_rho: Option<f64>,
 }
 
 impl Packing {

@@ -31,7 +31,7 @@ impl ResolvedRun {
         Some(left.max(training_run).max(Mix::LOADS.0))
     }
 
-    pub(crate) fn mix_load_note(&self) -> Option<String> {
+    pub fn mix_load_note(&self) -> Option<String> {
         let load = self.load_next_to_services(self.request.spec.mix()?)?;
         Some(format!(
             "Inference needs {:.0}% of the GPUs on average, so the mix's load is set to {load}%. To choose another, use --load.",

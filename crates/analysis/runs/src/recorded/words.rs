@@ -72,7 +72,7 @@ impl Stop {
 impl Row {
     /// The label, jobs, recorded mean, replayed mean and error, under [`Row::HEADINGS`].
     pub fn cells(&self) -> Vec<String> {
-        let nothing = || crate::comparison::NOTHING.to_owned();
+        let nothing = || switchyard_format::NOTHING.to_owned();
         let (replayed, error) = (
             self.replayed_s.map_or_else(nothing, rounded),
             self.error().map_or_else(nothing, signed_percent),
@@ -165,7 +165,7 @@ impl Check {
     }
 
     /// Says that the fit is poor, or that it only comes from drawn holds.
-    pub(crate) fn fit_warning(&self) -> Option<String> {
+    pub fn fit_warning(&self) -> Option<String> {
         let missing = self.names_missing(self.input_to_add()?);
         if self.fit == Fit::Poor {
             return Some(format!("The replay fits the trace poorly. {} {missing}", self.headline()));

@@ -17,7 +17,7 @@ mod usage;
 use std::fmt;
 use std::sync::Arc;
 
-pub(crate) use enforce::enforce;
+pub use enforce::enforce;
 pub(super) use overshoot::{exceeded, revealed};
 pub(super) use search::find;
 use serde::{Deserialize, Serialize};

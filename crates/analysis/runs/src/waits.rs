@@ -14,7 +14,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    pub(crate) fn add(&mut self, other: &Tally) {
+    pub fn add(&mut self, other: &Tally) {
         self.jobs += other.jobs;
         self.waited_secs += other.waited_secs;
     }
@@ -30,10 +30,10 @@ pub const SIZE_BANDS: [&str; 7] =
 
 /// The times pending in a replay that reached its stop time while jobs were pending. Those count with their time so far.
 #[derive(Debug)]
-pub(crate) struct PendingAtStop {
-    pub(crate) by_job: BTreeMap<JobId, SimDuration>,
-    pub(crate) stats: TimeStats,
-    pub(crate) size_bands: [Tally; SIZE_BANDS.len()],
+pub struct PendingAtStop {
+    pub by_job: BTreeMap<JobId, SimDuration>,
+    pub stats: TimeStats,
+    pub size_bands: [Tally; SIZE_BANDS.len()],
 }
 
 impl PendingAtStop {
@@ -44,7 +44,7 @@ impl PendingAtStop {
 }
 
 /// The jobs in each of the [`SIZE_BANDS`], from a schedule that has one span for each job.
-pub(crate) fn by_size_band(run: &Run) -> [Tally; SIZE_BANDS.len()] {
+pub fn by_size_band(run: &Run) -> [Tally; SIZE_BANDS.len()] {
     bands_of(run.spans.iter().map(|span| (span.placement.total(), span.start.since(span.submit))))
 }
 

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 pub use files::Files;
 pub use inputs::{Inputs, Parsed, SiteBuilder, Trace};
-pub use instance::{Instance, SingleRun};
+pub use instance::{Instance, SingleRun, needs_every_node};
 pub use live::{LiveRun, conditions_of, start_with};
 pub use policy::check_config_is_used;
 use switchyard_inputs::site_files::add_downtime;
@@ -213,12 +213,12 @@ impl ResolvedRun {
     }
 
     /// Makes a generator size its jobs for the cluster of `other`, so that both runs get the same ones.
-    pub(crate) fn generate_like(&mut self, other: &ResolvedRun) {
+    pub fn generate_like(&mut self, other: &ResolvedRun) {
         (self.processors, self.generated) = (other.processors, None);
     }
 
     /// Gives this run the jobs of `baseline`, at the load and scale that they have on its nodes.
-    pub(crate) fn with_jobs_of(mut self, baseline: &ResolvedRun) -> ResolvedRun {
+    pub fn with_jobs_of(mut self, baseline: &ResolvedRun) -> ResolvedRun {
         self.generate_like(baseline);
         ResolvedRun { baseline_fleet: Some(Arc::clone(&baseline.fleet)), ..self }
     }
@@ -237,10 +237,7 @@ impl ResolvedRun {
 
     /// When the run begins. Nothing is known about the time before a snapshot.
     pub fn begins_at(&self) -> switchyard_model::SimTime {
-        self.input_scenario
-            .as_ref()
-            .map(|scenario| crate::run_source::scenario.environment.axis_begin())
-            .unwrap_or_default()
+        self.input_scenario.as_ref().map(|scenario| scenario.environment.axis_begin()).unwrap_or_default()
     }
 
     /// Whether it starts with jobs that are running already.

@@ -16,7 +16,6 @@ use crate::prepared::with_environment_in;
 use crate::replicate::Replicate;
 use crate::resolve::{Inputs, Parsed, SiteBuilder, Trace, conditions_of};
 use crate::run_source::{JobSource, RunSource};
-use crate::what_if::Study;
 use crate::{ResolvedRun, RunRequest, recorded};
 
 pub const JOBS_FILE: &str = "switchyard-jobs.json";
@@ -39,7 +38,7 @@ impl JobSource {
 }
 
 /// The generator of a scenario's jobs, if it names one.
-pub(crate) fn recipe_of(scenario: &Scenario) -> Option<Recipe> {
+pub fn recipe_of(scenario: &Scenario) -> Option<Recipe> {
     let WorkloadSource::Generate { name, jobs, seed } = &scenario.workload else { return None };
     Some(Recipe::new(name.parse().ok()?, *jobs, *seed))
 }
@@ -83,7 +82,7 @@ impl RunSource {
     }
 
     /// Reads the site files, and passes them to `resolve` with the scenario and the trace.
-    pub(crate) fn with_inputs<T>(
+    pub fn with_inputs<T>(
         &self,
         trace: Option<Workload>,
         resolve: impl FnOnce(&mut dyn Inputs) -> Result<T, Error>,
@@ -108,17 +107,12 @@ impl RunSource {
     }
 
     /// The jobs that the resolver can't generate by itself.
-    pub(crate) fn given_jobs(&self) -> Result<Option<Workload>, Error> {
+    pub fn given_jobs(&self) -> Result<Option<Workload>, Error> {
         if matches!(self.jobs, JobSource::Mix) { Ok(None) } else { self.trace() }
     }
 
     /// The policy of this name, for a request from [`RunRequest::without_settings_in`]. The planned one keeps its changes to the jobs.
-    pub(crate) fn variant(
-        &self,
-        name: &str,
-        request: &RunRequest,
-        inputs: &dyn Inputs,
-    ) -> Result<Variant, Error> {
+    pub fn variant(&self, name: &str, request: &RunRequest, inputs: &dyn Inputs) -> Result<Variant, Error> {
         match self.planned_variant().filter(|variant| *variant.policy.name == *name) {
             Some(planned) => Ok(planned),
             None => request.variant(
@@ -131,7 +125,7 @@ impl RunSource {
     }
 
     /// Resolves the run's request under one of its policies.
-    pub(crate) fn resolve(
+    pub fn resolve(
         &self,
         policy: &str,
         inputs: &mut dyn Inputs,
@@ -145,7 +139,7 @@ impl RunSource {
     }
 
     /// Marks the run's cluster size as guessed, if it is. The scenario of a planned run lists its nodes even if they are a guess.
-    pub(crate) fn mark_guessed_size(&self, run: &mut ResolvedRun) {
+    pub fn mark_guessed_size(&self, run: &mut ResolvedRun) {
         run.is_guess |= self.planned.is_some()
             && self.listed_nodes.is_none()
             && self.request.spec.nodes.or(self.request.input.resize).is_none()
@@ -157,14 +151,6 @@ impl RunSource {
         let mut inputs = Parsed { scenario: Some(&self.scenario), ..Parsed::default() };
         let run = self.resolve(&self.scenario.policy, &mut inputs, &mut Session::default())?;
         Ok(run.instance(&run.variant(), &Replicate::Whole)?.workload)
-    }
-
-    /// The baseline for what-if questions. It reads the trace, if there is one.
-    pub fn study(&self) -> Result<Study, Error> {
-        let session = &mut Session::default();
-        self.with_inputs(self.given_jobs()?, |inputs| {
-            self.resolve(&self.scenario.policy, inputs, session)?.study(session)
-        })
     }
 }
 
@@ -195,7 +181,7 @@ impl RunRequest {
     }
 
     /// The part of the request that isn't already in the scenario that was made from it.
-    pub(crate) fn without_settings_in(mut self, scenario: &Scenario) -> RunRequest {
+    pub fn without_settings_in(mut self, scenario: &Scenario) -> RunRequest {
         self.spec.clear_if(|setting| {
             matches!(setting.effect, Effect::Nodes)
                 || *setting == table::HARDWARE

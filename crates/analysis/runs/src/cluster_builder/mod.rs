@@ -40,6 +40,7 @@ use switchyard_settings::DEFAULT_POLICY;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Group, OF_CONF, PolicySpec, RunSpec, Setting, Variant, table};
+use switchyard_sim::sizes::page_scenario;
 use switchyard_sim::{Environment, Scenario, WorkloadSource};
 use switchyard_workload::Recipe;
 
@@ -47,7 +48,6 @@ use crate::cluster::Cluster;
 use crate::resolve::{Parsed, SiteBuilder, start_with};
 use crate::run_source::{JobSource, RunSource};
 use crate::{ResolvedRun, RunRequest};
-use switchyard_sim::sizes::page_scenario;
 
 /// A plan as a link stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -194,7 +194,7 @@ impl RunSource {
     }
 
     /// The policy of the run's plan with all its changes, unless the run has been given another policy since.
-    pub(crate) fn planned_variant(&self) -> Option<Variant> {
+    pub fn planned_variant(&self) -> Option<Variant> {
         self.planned.as_ref()?;
         own_variant(&self.request, self.policy(OF_CONF).ok().as_ref())
             .ok()
