@@ -1,4 +1,4 @@
-// The first screen's cluster, with the measures of crates/page/cluster3d/src/layout/.
+// The first screen's cluster, with the measures of crates/scene/cluster3d/src/layout/.
 
 import { ACCOUNTS, shaded } from './colors.mjs';
 import { box, disk, lid, panel, place, polygon } from './shapes.mjs';

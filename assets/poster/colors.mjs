@@ -1,4 +1,4 @@
-// The poster's colors, which follow crates/page/cluster3d/src/palette.rs. Each pair is for the dark and the light theme.
+// The poster's colors, which follow crates/scene/cluster3d/src/palette.rs. Each pair is for the dark and the light theme.
 
 /** By the initial of the account. @type {Record<string, string>} */
 export const ACCOUNTS = { c: '#4da2ed', f: '#8adaef', g: '#2a8973', l: '#795acf', m: '#e6aa98', r: '#c1d66e', s: '#cc6a25', v: '#e773b4' };

@@ -1,4 +1,4 @@
-//! The page as a hero, for the browsers, links and requests that the small app in `crates/page/hero` can't serve.
+//! The page as a hero, for the browsers, links and requests that the small app in `crates/scene/hero` can't serve.
 
 use std::cell::RefCell;
 

@@ -10,7 +10,7 @@ import { loadLayers, paintStill } from './still.js';
 /** @import { AddOn, Parts } from './types.js' */
 
 const LINK = 'v=1&scene=cluster&speed=20';
-/** The link keys that crates/interaction/actions/src/fragment/simple.rs may accept. Any other goes straight to the full app, which saves a download. */
+/** The link keys that crates/simulation/actions/src/fragment/simple.rs may accept. Any other goes straight to the full app, which saves a download. */
 const SIMPLE_KEYS = /^(scene=cluster|hardware=dgx-h100|nic_failover=off|(v|seed|i|t|speed|paused)=.*)$/;
 const FADE_MS = 500;
 /** The scene keeps the shape of its still picture, in the middle of the element. */

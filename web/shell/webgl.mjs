@@ -5,7 +5,7 @@ import { options } from './options.mjs';
 import { SceneBuffer } from './scene-buffer.mjs';
 import { isInSight } from './sight.mjs';
 
-/** The longest edges of the canvas and of the scene, as in `crates/page/cluster3d/src/render/webgl/gl.rs`. */
+/** The longest edges of the canvas and of the scene, as in `crates/scene/cluster3d/src/render/webgl/gl.rs`. */
 const [MAX_CANVAS_EDGE, MAX_SCENE_EDGE] = [6144, 3840];
 /** After this many seconds in view without a context, the page offers to reload. `restoreContext()` only works after a simulated loss. */
 const RESTORE_ATTEMPTS = 10;

@@ -1,4 +1,4 @@
-// Converts a message of web/embed/hero.js to the JSON of `Message` in crates/page/cluster3d/src/hero.rs.
+// Converts a message of web/embed/hero.js to the JSON of `Message` in crates/scene/cluster3d/src/hero.rs.
 
 import { TARGET, thingOf } from '../target.mjs';
 

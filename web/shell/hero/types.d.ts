@@ -3,7 +3,7 @@
 import type { State } from '../../embed.js';
 import type { ModuleFile } from '../download.mjs';
 
-/** crates/page/hero/src/app.rs describes these. */
+/** crates/scene/hero/src/app.rs describes these. */
 export interface HeroApp {
   attach(context: WebGL2RenderingContext): void;
   set_view(width: number, height: number, density: number, isDark: boolean, reducesMotion: boolean): void;

@@ -1,4 +1,4 @@
-// Runs the hero's module (crates/page/hero) off the main thread. It answers the requests that play and pause, and asks the element to
+// Runs the hero's module (crates/scene/hero) off the main thread. It answers the requests that play and pause, and asks the element to
 // load the full app for any other.
 
 import { downloadModule } from '../download.mjs';

@@ -5,9 +5,13 @@ use std::collections::BTreeSet;
 use super::Finding;
 use super::files::{Crate, File};
 
-/// The layers from the bottom up. A crate may depend on its own layer and on those before it, except as [`ONLY`] says.
-/// Tests may depend on any crate.
-const LAYERS: [&str; 7] = ["base", "scheduling", "readers", "simulation", "analysis", "interaction", "page"];
+/// The layers from the bottom up. A crate may depend on its own layer and on those before it, except as [`PICTURES`] and
+/// [`ONLY`] say. Tests may depend on any crate.
+const LAYERS: [&str; 8] =
+    ["base", "scheduling", "simulation", "scene", "readers", "analysis", "interaction", "page"];
+
+/// The layers that draw. No other layer may use them, so the command doesn't compile them.
+const PICTURES: [&str; 2] = ["scene", "page"];
 
 /// The crates directly in `crates/`, where the install commands name them, each with the highest layer that it may use.
 const PRODUCTS: [(&str, &str); 4] =
@@ -18,7 +22,7 @@ const LIBRARY: &str = "switchyard";
 
 /// Crates that may depend on no others of ours than these.
 const ONLY: [(&str, &[&str]); 2] =
-    [("raft", &[]), ("sim", &["model", "fabric", "queues", "scheduler", "text", "site", "workload", "raft"])];
+    [("raft", &[]), ("sim", &["model", "fabric", "queues", "scheduler", "json", "workload", "raft"])];
 
 /// Third-party crates that only the app may use.
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];
@@ -66,8 +70,13 @@ fn check_manifest(file: &File, user: Crate<'_>, crates: &[Crate<'_>], findings: 
         return;
     };
     let only = ONLY.iter().find(|(limited, _)| *limited == name).map(|(_, only)| *only);
+    let draws = |level: usize| PICTURES.contains(&LAYERS[level]);
     let may_use = |used: &Crate<'_>| match used.layer.and_then(level) {
-        Some(level) => level <= highest && only.is_none_or(|only| only.contains(&used.name)),
+        Some(level) => {
+            level <= highest
+                && (draws(highest) || !draws(level))
+                && only.is_none_or(|only| only.contains(&used.name))
+        }
         None => user.layer.is_none() && used.name == LIBRARY,
     };
     for (line, dependency) in dependencies(&file.text) {
@@ -75,8 +84,10 @@ fn check_manifest(file: &File, user: Crate<'_>, crates: &[Crate<'_>], findings: 
         if crates.iter().any(|used| Some(used.name) == ours && !may_use(used)) {
             findings.push(Finding::new(file, line, format!("{name} must not depend on {dependency}")));
         }
-        let draws = DRAWING.iter().any(|prefix| dependency.starts_with(prefix));
-        if draws && !EXEMPT.iter().any(|(exempt, prefix)| name == *exempt && dependency.starts_with(prefix)) {
+        let is_graphics = DRAWING.iter().any(|prefix| dependency.starts_with(prefix));
+        if is_graphics
+            && !EXEMPT.iter().any(|(exempt, prefix)| name == *exempt && dependency.starts_with(prefix))
+        {
             findings.push(Finding::new(file, line, format!("only the app may use {dependency}")));
         }
     }
@@ -114,14 +125,15 @@ fn dependencies(manifest: &str) -> impl Iterator<Item = (usize, &str)> {
 mod tests {
     use super::*;
 
-    const CRATES: [&str; 9] = [
+    const CRATES: [&str; 10] = [
         "base/model",
         "base/format",
         "scheduling/scheduler",
         "readers/inputs",
         "simulation/sim",
+        "scene/cluster3d",
         "analysis/engine",
-        "interaction/actions",
+        "interaction/controls",
         "page/view",
         "switchyard",
     ];
@@ -144,14 +156,28 @@ mod tests {
     fn a_layer_uses_itself_and_the_layers_before_it() {
         assert!(may_depend("base/drawing", "switchyard-format"));
         assert!(may_depend("analysis/report", "switchyard-sim"));
-        assert!(!may_depend("analysis/report", "switchyard-actions"));
+        assert!(!may_depend("analysis/report", "switchyard-controls"));
         assert!(!may_depend("page/worker", "switchyard"));
         assert!(!may_depend("simulation/raft", "switchyard-model"));
     }
 
     #[test]
+    fn the_simulation_and_its_scene_use_no_readers() {
+        assert!(!may_depend("simulation/actions", "switchyard-inputs"));
+        assert!(
+            !may_depend("scene/hero", "switchyard-inputs") && !may_depend("scene/hero", "switchyard-view")
+        );
+        assert!(
+            may_depend("scene/hero", "switchyard-cluster3d") && may_depend("scene/hero", "switchyard-sim")
+        );
+    }
+
+    #[test]
     fn the_command_does_not_depend_on_the_page() {
-        assert!(may_depend("cli", "switchyard-actions") && !may_depend("cli", "switchyard-view"));
+        assert!(may_depend("cli", "switchyard-controls") && !may_depend("cli", "switchyard-view"));
+        assert!(
+            !may_depend("cli", "switchyard-cluster3d") && !may_depend("readers/text", "switchyard-cluster3d")
+        );
         assert!(may_depend("js", "switchyard-view") && may_depend("js", "switchyard"));
     }
 
@@ -163,8 +189,8 @@ mod tests {
 
     #[test]
     fn the_diagram_is_the_folder_listing() {
-        let diagram = "base/ model format\nscheduling/ scheduler\nreaders/ inputs\nsimulation/ sim\n\
-            analysis/ engine\ninteraction/ actions\npage/ view\n";
+        let diagram = "base/ model format\nscheduling/ scheduler\nsimulation/ sim\nscene/ cluster3d\n\
+            readers/ inputs\nanalysis/ engine\ninteraction/ controls\npage/ view\n";
         assert_eq!(found("ARCHITECTURE.md", diagram), [0; 0]);
         assert_eq!(found("ARCHITECTURE.md", &diagram.replace(" format", "")), [0]);
         assert_eq!(found("ARCHITECTURE.md", &diagram.replace("sim\n", "sim gone\n")), [0]);

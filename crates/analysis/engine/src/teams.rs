@@ -44,7 +44,7 @@ impl TeamResult {
     }
 
     /// All teams, by name. `lost` has the GPU-hours that preemptions cost each job.
-    pub(crate) fn all(
+    fn all(
         jobs: &[Job],
         run: &Run,
         lost: &BTreeMap<JobId, f64>,

@@ -3,7 +3,7 @@
 //! # Adding a hardware preset
 //!
 //! Add its file to `crates/base/fabric/presets/`, and to both arrays in this file. Name it in the help texts of
-//! `crates/readers/settings/src/table/cluster.rs` and `crates/cli/src/commands/inspect.rs`, and in `docs/hardware.schema.json`
+//! `crates/simulation/settings/src/table/cluster.rs` and `crates/cli/src/commands/inspect.rs`, and in `docs/hardware.schema.json`
 //! and `crates/simulation/sim/src/schema.rs`. Then regenerate the manual's tables.
 
 use std::ops::Deref;

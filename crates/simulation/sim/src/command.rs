@@ -3,7 +3,7 @@
 //! # Adding a command to the world
 //!
 //! Add a variant to [`Command`]. The compiler then lists the matches that must handle it, such as those in
-//! `crates/simulation/sim/src/world/execute.rs` and `crates/interaction/actions/src/commands.rs`. Then regenerate the manual's tables and schemas.
+//! `crates/simulation/sim/src/world/execute.rs` and `crates/simulation/actions/src/commands.rs`. Then regenerate the manual's tables and schemas.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

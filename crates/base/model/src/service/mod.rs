@@ -6,7 +6,7 @@
 //! # Adding a field of a service
 //!
 //! Add it to this file, parse and print it in `text.rs`, and apply it in `plan.rs` next to it. List it in
-//! `crates/readers/settings/src/table/inference.rs` and `docs/cluster/inference.md`. `crates/scheduling/scheduler/src/replay/services.rs`
+//! `crates/simulation/settings/src/table/inference.rs` and `docs/cluster/inference.md`. `crates/scheduling/scheduler/src/replay/services.rs`
 //! and `crates/simulation/sim/src/world/services.rs` follow the plan, and `crates/scheduling/scheduler/src/metrics/serving.rs` measures both.
 //! Demand files are read in `crates/readers/traces/src/demand/`, with the table reader of `crates/readers/text/src/sheet/`. Then
 //! regenerate the manual's tables.

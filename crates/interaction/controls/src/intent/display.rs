@@ -6,8 +6,8 @@
 //! and an arm in `crates/page/panels/src/tab.rs`. Name it in `web/shell/messages-requests.mjs`, `web/embed.d.ts`,
 //! `docs/messages.schema.json`, `docs/reference/messages.md`, `docs/reference/links.md` and
 //! `docs/open/page.md`. If it needs data from outside the world, pass that in `src/views/page.rs`. An object in the
-//! scene has its state in `crates/page/cluster3d/src/scene_state.rs`, its place in `crates/page/cluster3d/src/layout/`, its shape in
-//! `crates/page/cluster3d/src/shapes/` and its color in `crates/page/cluster3d/src/palette.rs`. What a screen reader finds is in
+//! scene has its state in `crates/scene/cluster3d/src/scene_state.rs`, its place in `crates/scene/cluster3d/src/layout/`, its shape in
+//! `crates/scene/cluster3d/src/shapes/` and its color in `crates/scene/cluster3d/src/palette.rs`. What a screen reader finds is in
 //! `crates/page/panels/src/access/`.
 
 use serde::{Deserialize, Serialize};

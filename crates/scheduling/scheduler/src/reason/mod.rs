@@ -3,7 +3,7 @@
 //! # Adding a pending reason
 //!
 //! Add the variant to this file, and word it in `sentence.rs`, `evidence.rs`, `remedy.rs` and `slurm.rs` next to it.
-//! `crates/scheduling/scheduler/src/pass/explain.rs` detects it, and `crates/interaction/actions/src/queue/cause.rs` groups it for the page.
+//! `crates/scheduling/scheduler/src/pass/explain.rs` detects it, and `crates/simulation/actions/src/queue/cause.rs` groups it for the page.
 //! If it can keep a job from ever starting, also see `crates/simulation/sim/src/world/never_starting.rs` and
 //! `crates/analysis/forecast/src/play.rs`.
 

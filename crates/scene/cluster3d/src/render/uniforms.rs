@@ -1,4 +1,4 @@
-//! The uniforms that all shaders of the scene share. `crates/page/cluster3d/shaders/common.glsl` describes their fields.
+//! The uniforms that all shaders of the scene share. `crates/scene/cluster3d/shaders/common.glsl` describes their fields.
 //!
 //! They hold only groups of four numbers, so that their layout in memory matches the shaders' blocks.
 

@@ -1,6 +1,6 @@
 //! The scene as a decoration for a host page. It sways, recovers from clicks by itself, and never ends.
 //!
-//! `crates/page/hero` and the page's `src/features/hero.rs` both carry out what this decides, so a hero behaves the same in either app.
+//! `crates/scene/hero` and the page's `src/features/hero.rs` both carry out what this decides, so a hero behaves the same in either app.
 
 use std::f32::consts::TAU;
 

@@ -7,7 +7,7 @@ use switchyard_actions::accounts::{ADDED, INFERENCE};
 use crate::colors::palette::{ACCENT, GOOD, INK, WARNING};
 use crate::colors::{ACCOUNTS, TERM_COLORS, TERMS};
 
-/// How a surface is lit. `crates/page/cluster3d/shaders/solid.vert` has the formulas.
+/// How a surface is lit. `crates/scene/cluster3d/shaders/solid.vert` has the formulas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Finish {
     Metal,

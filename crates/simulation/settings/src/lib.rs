@@ -16,7 +16,7 @@
 //!
 //! # Adding a setting
 //!
-//! Add its field to this file, and its row to a file in `crates/readers/settings/src/table/`. The row holds its parser, its
+//! Add its field to this file, and its row to a file in `crates/simulation/settings/src/table/`. The row holds its parser, its
 //! defaults, its effect, and when it has none. Append it to `ALL` in that folder's `mod.rs`, because links depend on
 //! that order. Every front end then accepts and applies it. For its own field in the form, edit
 //! `crates/page/view/src/cluster_builder/rows.rs` and `crates/page/view/src/cluster_builder/other.rs`, and list its key in `docs/reference/links.md`.
