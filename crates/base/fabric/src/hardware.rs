@@ -179,8 +179,7 @@ impl FromStr for Hardware {
 
     /// Reads the name of a preset, or the text of a hardware file.
     fn from_str(text: &str) -> Result<Hardware, HardwareError> {
-        // JavaScript and Python leave a file's byte order mark in the string.
-        let text = text.trim_start_matches('\u{feff}');
+        let text = &switchyard_json::plain_json(text);
         if text.trim_start().starts_with(['{', '[', '"']) { Self::from_json(text) } else { Self::named(text) }
     }
 }

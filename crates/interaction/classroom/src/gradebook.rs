@@ -41,6 +41,7 @@ pub const COLUMNS: [&str; 22] = [
 
 /// Whether a file that starts with `head` came from [`Gradebook::csv`]. Earlier versions wrote only the first columns.
 pub fn is_gradebook(head: &str) -> bool {
+    // This sees the bytes that were written, which begin with a byte order mark for Excel.
     let header = head.trim_start_matches('\u{feff}').lines().next().unwrap_or_default();
     let columns: Vec<&str> = header.split(',').collect();
     columns.contains(&"labs_id") && COLUMNS.starts_with(&columns)

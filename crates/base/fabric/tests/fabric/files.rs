@@ -111,3 +111,9 @@ fn existing_clusters_are_used_or_refused_with_a_reason() {
     assert!(error(small_racks).contains("domains have 18 nodes, but no rack has more than 4"));
     assert!(nvl72.fleet(0).is_err() && nvl72.fleet(u32::MAX).is_err());
 }
+
+#[test]
+fn a_string_is_read_like_the_file_that_it_came_from() {
+    let saved = "\u{feff}// Our cluster\r\n{\"base\": \"dgx-h100\",}\r\n";
+    assert_eq!(saved.parse::<Hardware>().unwrap(), r#"{"base": "dgx-h100"}"#.parse().unwrap());
+}

@@ -216,6 +216,7 @@ fn is_filler(text: &str, header: &str, line: u64, notes: &mut Notes) -> bool {
     if text.chars().all(|c| c.is_whitespace() || ",;|\"-=+:`\u{1a}".contains(c)) {
         return true;
     }
+    // Files that were joined with `cat` keep their byte order marks.
     let is_header = text.trim_start_matches('\u{feff}') == header;
     if is_header {
         notes.add("a repeated header; skipped", line, text);

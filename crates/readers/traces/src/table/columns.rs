@@ -317,9 +317,7 @@ impl<'l> Columns<'l> {
                     || heading::is_among(&key, "start begin end ended")
                     || text.len() > 1 && text.contains(|c: char| c.is_ascii_digit())
             }
-            _ if meaning.role() == Role::Count => {
-                number::readings(text).into_iter().flatten().any(is_whole)
-            }
+            _ if meaning.role() == Role::Count => number::readings(text).into_iter().flatten().any(is_whole),
             _ => true,
         };
         self.layout.values(place).next().is_none() || self.layout.values(place).any(fits)

@@ -9,7 +9,9 @@ use switchyard_text::error::{ReadError, wrong_field};
 use switchyard_text::sheet::heading::is_among;
 use switchyard_text::sheet::{Cells, Notes, duration, number, unguarded};
 use switchyard_workload::generate::K8sJob;
-use switchyard_workload::{ChangeKind, LEAST_LIMIT, Names, Place, Report, Row, SkipReason, Status, for_gpu_tasks};
+use switchyard_workload::{
+    ChangeKind, LEAST_LIMIT, Names, Place, Report, Row, SkipReason, Status, for_gpu_tasks,
+};
 
 use super::columns::Columns;
 use super::names::Meaning;
