@@ -49,7 +49,7 @@ impl PodTrace {
         self.notes.push(format!(
             "Jobs with a pod that doesn't fit on any idle node are skipped ({} of {all}). First example{namespace}: {}.",
             all - self.jobs.len(),
-            message.split(". ").next().unwrap_or_default().trim_end_matches('.')
+            message.trim_end_matches('.')
         ));
     }
 }
