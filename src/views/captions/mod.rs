@@ -2,39 +2,33 @@
 
 pub(crate) mod explain;
 pub(crate) mod seeking;
+mod sources;
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::thing::Thing;
 use switchyard_cluster3d::camera::Orbit;
-use switchyard_cluster3d::shapes::{CurrentScene, Selected};
-use switchyard_controls::intent::{FullPage, Tab};
-use switchyard_controls::location::Tool;
-use switchyard_lessons::lab::{Diagram, LabView};
+use switchyard_cluster3d::shapes::Selected;
+use switchyard_controls::intent::Tab;
 use switchyard_model::SimTime;
-use switchyard_panels::{MIDDLE, TabView};
+use switchyard_panels::TabView;
 use switchyard_view::announce;
-use switchyard_view::captions::{
-    Caption, CaptionSources, Focus, Narrator, Shot, Topic, Viewer, choose, headline, inside_node,
-};
+use switchyard_view::captions::{Caption, Narrator, Shot, Topic, Viewer, choose};
 use switchyard_view::raft::bring_replicas_forward;
 
 use self::explain::Explanation;
-pub(crate) use self::explain::TourMessage;
+use self::sources::Sources;
 use crate::app::{AppSystems, BeforeSimulate};
 use crate::driver::{LastRestart, Simulation, SpeedRequest};
 use crate::features::hero::Hero;
-use crate::features::labs::Labs;
-use crate::features::present::Presenter;
-use crate::features::script::Scripting;
-use crate::features::script_replay::Following;
 use crate::platform::browser::Browser;
 use crate::state::display::{CurrentPage, Observed};
 use crate::state::messages::{Announce, Interacted, LookedAway, MovedOn, Notice, Picked, TimeJump};
 use crate::state::page::Page;
 use crate::state::redraw::RedrawState;
 use crate::views::situation::EVERY;
+
+pub(crate) use self::explain::TourMessage;
 
 /// A longer gap between frames means the tab was hidden, so it doesn't count as reading time.
 const LONGEST_FRAME: f64 = 1.0;
@@ -169,106 +163,74 @@ fn notice_interruptions(
     }
 }
 
-/// The features that may have a caption of their own.
+/// What the visitor is looking at.
 #[derive(SystemParam)]
-struct Features<'w> {
-    labs: Res<'w, Labs>,
-    presenter: Res<'w, Presenter>,
-    scripting: Res<'w, Scripting>,
-    following: NonSend<'w, Following>,
-    explanation: Res<'w, Explanation>,
+struct Visit<'w, 's> {
+    simulation: Res<'w, Simulation>,
+    observed: Res<'w, Observed>,
+    page: Res<'w, Page>,
+    shown: Res<'w, CurrentPage>,
+    orbit: Res<'w, Orbit>,
+    window: Single<'w, 's, &'static Window>,
+    browser: Res<'w, Browser>,
     last_restart: Res<'w, LastRestart>,
 }
 
+impl Visit<'_, '_> {
+    fn details(&self) -> Option<&TabView> {
+        self.shown.page.as_ref()?.tab.as_ref()
+    }
+
+    fn viewer(&self, captions: &Captions) -> Viewer {
+        let Visit { simulation, observed, page, orbit, last_restart, .. } = self;
+        Viewer {
+            controls: page.options.controls,
+            wants_words: page.options.captions(),
+            is_presenting: page.has_slides(),
+            has_looked_away: captions.has_looked_away,
+            has_moved_camera: orbit.is_pinned(),
+            can_undo_restart: captions.notice.is_some() && last_restart.can_undo(simulation),
+            awaits_play: simulation.playback.awaits_play() && !simulation.playback.is_playing(),
+            is_rewound: !simulation.timeline().is_live() && !observed.scene.is_precomputed,
+        }
+    }
+}
+
+/// Chooses the caption, and what the camera shows with it.
 fn narrate(
-    (simulation, observed, scene): (Res<Simulation>, Res<Observed>, Res<CurrentScene>),
-    (page, shown, orbit): (Res<Page>, Res<CurrentPage>, Res<Orbit>),
-    (window, browser): (Single<&Window>, Res<Browser>),
-    Features { labs, presenter, scripting, following, explanation, last_restart }: Features,
-    (time, mut last, mut seeking): (Res<Time<Real>>, Local<f64>, Local<seeking::Seeking>),
-    (mut captions, mut redraw): (ResMut<Captions>, ResMut<RedrawState>),
-    (mut spoken, mut speed_requests): (MessageWriter<Announce>, MessageWriter<SpeedRequest>),
+    visit: Visit,
+    mut sources: Sources,
+    mut reactions: Reactions,
+    captions: ResMut<Captions>,
+    time: Res<Time<Real>>,
+    mut last: Local<f64>,
 ) {
+    let Visit { simulation, observed, page, orbit, window, .. } = &visit;
+    let captions = captions.into_inner();
     let now = time.elapsed_secs_f64();
     if now - *last < EVERY && !captions.is_interrupted && !observed.is_changed() {
         return;
     }
     let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
-    let (world, playing, controls) =
-        (simulation.world(), simulation.playback.is_playing(), page.options.controls);
-    let captions = &mut *captions;
-    let has_touch = window.width() < MIDDLE || browser.has_touch();
-    let headline = match simulation.scene().filter(|scene| scene.covers_cluster()) {
-        Some(scene) => Caption::new(Topic::Headline, scene.id.title(), ""),
-        None => headline(world, controls, simulation.scene_builder.job_colors().by, has_touch),
-    };
-    captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
-    let is_selected = browser.is_caption_selected();
+    let is_selected = visit.browser.is_caption_selected();
     if let Some((_, left)) = captions.notice.as_mut().filter(|_| !is_selected) {
         *left -= wall_secs;
     }
     captions.notice.take_if(|(_, left)| *left <= 0.0);
-    let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
-    let details = shown.page.as_ref().and_then(|page| page.tab.as_ref());
-    let (lab, has_script) = (labs.view(), page.shows(Tool::Script));
-    let describes_selection =
-        observed.scene.panel.as_ref().is_some_and(|panel| panel.describes(inspector.map(|view| view.thing)));
-    let job_on_both_sides = || {
-        let Thing::Job(job) = inspector?.thing else { return None };
-        observed.scene.sides.as_ref()?.job_caption(simulation.as_run(), job)
-    };
-    let selection = || {
-        job_on_both_sides()
-            .or_else(|| inspector.map(|view| Caption::of_selection(view, page.open_node())))
-            .or_else(|| Some(inside_node(world, page.open_node()?, has_touch)))
-    };
-    let sources = CaptionSources {
-        files: observed.scene.caption.clone().filter(|_| page.page() == Some(FullPage::Files)),
-        notice: captions.notice.as_ref().map(|(notice, _)| notice.clone()),
-        seek: seeking.caption(&simulation, now),
-        explanation: explanation.caption(&scene.0),
-        slide: presenter.caption(world.now()).filter(|_| !captions.is_selection_newer),
-        replay: following.caption(&simulation),
-        challenge: lab
-            .filter(|lab| lab.task.is_some())
-            .and_then(|lab| scripting.state.challenge_caption(&lab.text, world, has_script)),
-        lab_step: lab.map(|lab| lab_step(lab, world, playing)),
-        raft_log: match details {
-            Some(TabView::Raft(log)) if captions.is_selection_newer || page.entry().is_none() => {
-                log.caption(world)
-            }
-            _ => None,
-        },
-        scene_panel: observed
-            .scene
-            .caption
-            .clone()
-            .filter(|_| describes_selection && page.open_node().is_none()),
-        selection: captions.is_selection_newer.then(selection).flatten(),
-        script: scripting.state.caption(world, has_script, playing),
-        story: captions.story.clone(),
-        headline,
-    };
-    let viewer = Viewer {
-        controls,
-        wants_words: page.options.captions(),
-        is_presenting: page.has_slides(),
-        has_looked_away: captions.has_looked_away,
-        has_moved_camera: orbit.is_pinned(),
-        can_undo_restart: captions.notice.is_some() && last_restart.can_undo(&simulation),
-        awaits_play: simulation.playback.awaits_play() && !playing,
-        is_rewound: !simulation.timeline().is_live() && !observed.scene.is_precomputed,
-    };
-    let mut wanted =
-        choose(sources, viewer, |caption| details.into_iter().for_each(|tab| tab.adjust_offers(caption)));
+    let (sources, details) = (sources.collect(&visit, captions, now), visit.details());
+    let is_in_lab = sources.lab_step.is_some();
+    captions.story = sources.story.clone();
+    let mut wanted = choose(sources, visit.viewer(captions), |caption| {
+        details.into_iter().for_each(|tab| tab.adjust_offers(caption));
+    });
     captions.shows_log = details.is_some_and(|view| view.tab().parent() == Tab::Raft)
-        && lab.is_none()
+        && !is_in_lab
         && page.open_node().is_none()
         && page.layers().pen.is_none()
         && wanted.topic != Topic::Explanation
         && !orbit.is_pinned();
     if captions.shows_log {
-        bring_replicas_forward(world, &mut wanted.focus);
+        bring_replicas_forward(simulation.world(), &mut wanted.focus);
     }
     wanted.focus.shows_gap |= captions.strip == Some(true);
     wanted.focus.hides_strip =
@@ -276,51 +238,62 @@ fn narrate(
 
     let before = captions.shown().clone();
     let interrupts = std::mem::take(&mut captions.is_interrupted);
-    let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));
-    let caption = captions.narrator.shown();
-    speed_requests.write(SpeedRequest::Select(is_selected && caption.topic.follows_run()));
-    let is_unread = is_new || (&caption.title, &caption.body) != (&before.title, &before.body);
-    if is_unread && caption.topic == Topic::YourChoice {
-        speed_requests.write(SpeedRequest::Decide);
-        captions.read_by = None;
-    } else if is_unread {
-        captions.read_by = Some(now + caption.reading_secs());
-    }
-    // Finding out how long a caption lasts takes some work, so that waits until the run plays from here.
-    let plays = playing && simulation.playback.seek_target().is_none();
-    if let Some(read_by) = captions.read_by.take_if(|_| plays) {
-        speed_requests
-            .write(SpeedRequest::Read { lifetime: caption.lifetime, secs: (read_by - now).max(0.0) });
-    }
-    let is_story = page.options.captions() && caption.topic.is_announced();
-    // A script's results and errors all have one topic.
-    let is_news = is_new || caption.topic == Topic::Script;
-    if is_news
-        && is_story
-        && caption.title != before.title
-        && simulation.playback.fast_forward_target().is_none()
-    {
-        spoken.write(Announce(announce::Topic::Caption, caption.text()));
-    }
-    if *caption != before && !observed.is_changed() {
-        redraw.wake();
-    }
+    let is_new =
+        captions.narrator.update(wanted, interrupts, simulation.playback.is_playing().then_some(wall_secs));
+    reactions.speed_requests.write(SpeedRequest::Select(is_selected && captions.shown().topic.follows_run()));
+    reactions.pace(captions, &before, is_new, simulation, now);
+    reactions.announce(&visit, captions.shown(), &before, is_new);
 }
 
-/// While a step plays, the whole scene is worth watching, so nothing is outlined.
-fn lab_step(lab: &LabView, world: &switchyard_sim::World, playing: bool) -> Caption {
-    if let Some(Diagram::Demand(_)) = lab.diagram {
-        return Caption { focus: Focus::of_service(world), ..Caption::of_lab(lab) };
+/// What follows from the chosen caption.
+#[derive(SystemParam)]
+struct Reactions<'w> {
+    speed_requests: MessageWriter<'w, SpeedRequest>,
+    spoken: MessageWriter<'w, Announce>,
+    redraw: ResMut<'w, RedrawState>,
+}
+
+impl Reactions<'_> {
+    /// Asks playback for the time that it takes to read the caption.
+    fn pace(
+        &mut self,
+        captions: &mut Captions,
+        before: &Caption,
+        is_new: bool,
+        simulation: &Simulation,
+        now: f64,
+    ) {
+        let caption = captions.narrator.shown();
+        let is_unread = is_new || (&caption.title, &caption.body) != (&before.title, &before.body);
+        if is_unread && caption.topic == Topic::YourChoice {
+            self.speed_requests.write(SpeedRequest::Decide);
+            captions.read_by = None;
+        } else if is_unread {
+            captions.read_by = Some(now + caption.reading_secs());
+        }
+        // Finding out how long a caption lasts takes some work, so that waits until the run plays from here.
+        let plays = simulation.playback.is_playing() && simulation.playback.seek_target().is_none();
+        if let Some(read_by) = captions.read_by.take_if(|_| plays) {
+            self.speed_requests
+                .write(SpeedRequest::Read { lifetime: caption.lifetime, secs: (read_by - now).max(0.0) });
+        }
     }
-    if let Some((thing, _)) = lab.investigation.as_ref().and_then(|view| view.subject.as_ref()) {
-        let focus = Focus { shot: Shot::Close(*thing), subjects: vec![*thing], ..Focus::default() };
-        return Caption { focus, ..Caption::of_lab(lab) };
+
+    /// Announces a changed caption to screen readers, and requests a redraw.
+    fn announce(&mut self, visit: &Visit, caption: &Caption, before: &Caption, is_new: bool) {
+        let Visit { simulation, observed, page, .. } = visit;
+        let is_story = page.options.captions() && caption.topic.is_announced();
+        // A script's results and errors all have one topic.
+        let is_news = is_new || caption.topic == Topic::Script;
+        if is_news
+            && is_story
+            && caption.title != before.title
+            && simulation.playback.fast_forward_target().is_none()
+        {
+            self.spoken.write(Announce(announce::Topic::Caption, caption.text()));
+        }
+        if caption != before && !observed.is_changed() {
+            self.redraw.wake();
+        }
     }
-    if lab.sides.is_some() {
-        let pinned_job =
-            if let Some((Thing::Job(job), _)) = lab.pointers.first() { Some(*job) } else { None };
-        return Caption { focus: Focus { pinned_job, ..Focus::default() }, ..Caption::of_lab(lab) };
-    }
-    let shot = lab.frame.map_or(Shot::Cluster, |(first, last)| Shot::Racks(first, last));
-    Caption { focus: Focus { shot, ..Focus::of_pointers(&lab.pointers, !playing) }, ..Caption::of_lab(lab) }
 }
