@@ -1,5 +1,6 @@
 //! Presses the four actions at random moments and in random orders, and watches the page as a visitor would.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -140,7 +141,7 @@ fn visit(seed: u64, size: Vec2) {
             visitor.watch(ARRIVAL);
             // There may be no leader to kill or to cut off.
             if visitor.app.simulation().world().interventions().len() == before {
-                assert!(matches!(action, Intent::KillLeader | Intent::PartitionDuringWrite));
+                assert_matches!(action, Intent::KillLeader | Intent::PartitionDuringWrite);
                 continue;
             }
             visitor.assert_subject_is_on_screen();

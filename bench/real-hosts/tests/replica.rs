@@ -4,6 +4,7 @@
 #[path = "../src/wire.rs"]
 mod wire;
 
+use std::assert_matches;
 use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 use std::process::{Child, Command};
@@ -62,7 +63,7 @@ async fn jobs_survive_a_kill_in_the_snapshot_and_in_the_log_after_it() {
     };
     let first = start(&store, address);
     for seq in 1..=9 {
-        assert!(matches!(call(address, || submit(seq)).await, Answer::Written(Reply::Accepted)));
+        assert_matches!(call(address, || submit(seq)).await, Answer::Written(Reply::Accepted));
     }
     drop(first);
     let second = start(&store, address);
@@ -72,8 +73,9 @@ async fn jobs_survive_a_kill_in_the_snapshot_and_in_the_log_after_it() {
         };
         assert_eq!(state, (job <= 9).then_some(JobState::Pending), "job {job}");
     }
-    assert!(
-        matches!(call(address, || submit(9)).await, Answer::Written(Reply::Accepted)),
+    assert_matches!(
+        call(address, || submit(9)).await,
+        Answer::Written(Reply::Accepted),
         "a retry gets the first answer"
     );
     drop(second);

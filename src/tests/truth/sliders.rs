@@ -1,5 +1,7 @@
 //! Takes the advice of the hall and of the inference scene, and compares what was predicted with what the world then does.
 
+use std::assert_matches;
+
 use switchyard_actions::timeline::Timeline;
 use switchyard_controls::intent::Intent;
 use switchyard_model::SimTime;
@@ -143,5 +145,5 @@ fn an_action_during_a_rerun_happens_at_the_visitors_moment() {
         vec![Intent::EditSetting { key: "spares".into(), value: "8".into() }, Intent::KillNode],
     );
     settle(&mut visit);
-    assert!(matches!(visit.app.simulation().world().interventions(), [kill] if kill.at == now));
+    assert_matches!(visit.app.simulation().world().interventions(), [kill] if kill.at == now);
 }

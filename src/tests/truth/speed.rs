@@ -1,5 +1,7 @@
 //! A chosen speed holds, and the bar always shows it.
 
+use std::assert_matches;
+
 use switchyard_controls::intent::Intent;
 use switchyard_controls::scenes::Scene;
 use switchyard_view::action_bar::{ActionBarView, Slowdown};
@@ -61,5 +63,5 @@ fn at_a_high_speed_a_caption_leaves_out_what_passes_quickly() {
     let mut visit = Visit::open(&format!("{}&speed=600", Scene::HOME.link()));
     visit.press(Intent::KillNode);
     let titles = visit.wait(50);
-    assert!(matches!(&titles[..], [(only, _)] if only.contains("is down")), "{titles:?}");
+    assert_matches!(&titles[..], [(only, _)] if only.contains("is down"), "{titles:?}");
 }

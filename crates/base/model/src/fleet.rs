@@ -405,6 +405,8 @@ impl Fleet {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -421,12 +423,12 @@ mod tests {
         spec.classes[0].count = 0;
         assert_eq!(spec.build().unwrap_err(), FleetError::Empty { name: "yard".into() });
         spec.classes[0].count = u32::MAX;
-        assert!(matches!(spec.build(), Err(FleetError::TooManyNodes { .. })));
+        assert_matches!(spec.build(), Err(FleetError::TooManyNodes { .. }));
         spec.classes[0].node.cpus = u32::MAX;
-        assert!(matches!(spec.build(), Err(FleetError::TooManyCpus { .. })));
+        assert_matches!(spec.build(), Err(FleetError::TooManyCpus { .. }));
         spec.classes[0].node.cpus = 1 << 16;
         spec.classes[0].count = 1 << 17;
-        assert!(matches!(spec.build(), Err(FleetError::TooManyCpusInAll { .. })));
+        assert_matches!(spec.build(), Err(FleetError::TooManyCpusInAll { .. }));
         spec.classes[0].nodes_per_rack = 0;
         let said = spec.build().unwrap_err().to_string();
         insta::assert_snapshot!(said, @r#"class "n" has 0 nodes per rack; at least 1 is needed"#);

@@ -252,6 +252,8 @@ impl Fleet {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use std::assert_matches;
+
     use super::*;
     use crate::{FleetError, FleetSpec, JobId, SimDuration, SimTime};
 
@@ -298,7 +300,7 @@ mod tests {
     #[test]
     fn impossible_nodes_are_rejected() {
         for entry in [("gpu:a100", 5), ("shard", 6), ("millicpu", 1)] {
-            assert!(matches!(fleet(&[entry]), Err(FleetError::NamedResources { .. })), "{entry:?}");
+            assert_matches!(fleet(&[entry]), Err(FleetError::NamedResources { .. }), "{entry:?}");
         }
     }
 

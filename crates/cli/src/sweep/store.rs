@@ -140,6 +140,8 @@ fn known(path: &Path, rows: &[&str], expected: &Table<'_>) -> Result<BTreeMap<us
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use std::assert_matches;
+
     use super::*;
     use crate::output::Kind;
 
@@ -189,7 +191,7 @@ mod tests {
         let path = output.path();
         let first = Store::open(&output, &expected()).unwrap();
         let second = Store::open(&output, &expected()).err().unwrap();
-        assert!(matches!(second, Failure::Table(TableError::Locked { .. })), "{second}");
+        assert_matches!(second, Failure::Table(TableError::Locked { .. }), "{second}");
         drop(first);
         assert!(Store::open(&output, &expected()).is_ok());
         std::fs::remove_file(path).unwrap();

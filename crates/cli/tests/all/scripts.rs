@@ -1,5 +1,7 @@
 //! `--script` in each command, and scripts in scenario files.
 
+use std::assert_matches;
+
 use serde_json::json;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{Entry, Scorer};
@@ -38,7 +40,7 @@ fn replay_compare_and_sweep_agree_with_the_built_in_order() {
         .iter()
         .map(|policy| policy["name"].as_str().unwrap())
         .collect();
-    assert!(matches!(names[..], ["easy", "kubernetes", own] if own.starts_with("easy+script=")), "{names:?}");
+    assert_matches!(names[..], ["easy", "kubernetes", own] if own.starts_with("easy+script="), "{names:?}");
 
     let (table, other) = (scratch("scripts.csv"), file("agree-big.rhai", "fn priority(job) { job.gpus }"));
     drop(std::fs::remove_file(&table));

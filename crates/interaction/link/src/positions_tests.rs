@@ -1,6 +1,8 @@
 //! With a marker in every name of every kind of file, no link has the marker, and each opens as it was sent.
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
+
 use serde_json::json;
 use switchyard_actions::fragment::{SPEED, pairs};
 use switchyard_actions::timeline::Timeline;
@@ -90,7 +92,7 @@ fn actions_on_a_trace_have_positions() {
     let received = received.acts.unwrap();
     let received: Vec<&Command> = received.iter().map(|act| &act.command).collect();
     assert_eq!(received[..2], Vec::from_iter(&commands[..2]));
-    assert!(matches!(received[2..], [Command::Drain { reason, .. }] if &**reason == "not shared"));
+    assert_matches!(received[2..], [Command::Drain { reason, .. }] if &**reason == "not shared");
 
     let scripts = link.without_scripts().1.concat();
     assert_eq!(link.origin.positions.names_in(&scripts), ["@climate", "@user02", "@vision"].map(mark));

@@ -2,6 +2,8 @@
 #![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
+
 use proptest::prelude::*;
 use switchyard_actions::coloring::Coloring;
 use switchyard_actions::fragment::{LAST_MOMENT, moment, moment_text};
@@ -281,10 +283,7 @@ fn a_refusal_names_its_cause() {
 fn an_error_identifies_the_action_that_caused_it() {
     for (action, is_rejected) in [("explode", false), ("crash_node:n99", true)] {
         let error = open(&format!("v=1&t=3&i=1:crash_node:n1,2:{action}")).err();
-        assert!(
-            matches!(&error, Some(LinkError::Action { at, reason, .. }) if *at == SimTime::from_secs(2) && reason.is_some() == is_rejected),
-            "{error:?}"
-        );
+        assert_matches!(&error, Some(LinkError::Action { at, reason, .. }) if *at == SimTime::from_secs(2) && reason.is_some() == is_rejected);
     }
 }
 

@@ -141,6 +141,8 @@ fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use std::assert_matches;
+
     use switchyard_model::{FleetSpec, Resources};
     use switchyard_traces::{ReadOptions, read};
 
@@ -163,6 +165,6 @@ mod tests {
         assert_eq!((last, notes.len()), (100.0, 1));
         assert!(notes[0].contains("request 200% of the GPUs; use --load 50%gpu"), "{notes:?}");
         assert_eq!(at_load("50%", 0).unwrap(), (100.0, Vec::new()));
-        assert!(matches!(at_load("50%gpu", 0), Err(TransformError::NoGpus { load }) if load == "50%gpu"));
+        assert_matches!(at_load("50%gpu", 0), Err(TransformError::NoGpus { load }) if load == "50%gpu");
     }
 }

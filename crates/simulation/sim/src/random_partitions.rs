@@ -69,6 +69,8 @@ pub fn swizzle(
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use switchyard_model::{NodeId, stream};
 
     use super::*;
@@ -92,8 +94,9 @@ mod tests {
         assert!(!interventions.is_empty());
         for intervention in interventions {
             assert!((start..=start + span).contains(&intervention.at));
-            assert!(
-                matches!(intervention.command, Command::Clog { lasts, .. } if intervention.at + lasts >= start + span)
+            assert_matches!(
+                intervention.command,
+                Command::Clog { lasts, .. } if intervention.at + lasts >= start + span
             );
         }
     }

@@ -407,6 +407,8 @@ pub(crate) mod perhaps_node {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use std::assert_matches;
+
     use super::*;
 
     const A: Endpoint = Endpoint::Replica(ReplicaId(0));
@@ -434,8 +436,8 @@ mod tests {
         for text in ["A > *", "A - n7", "* - *"] {
             assert_eq!(link(text).to_string(), text);
         }
-        assert!(matches!("A > A".parse::<Link>(), Err(SpellingError::Link(_))));
-        assert!(matches!("A > b".parse::<Link>(), Err(SpellingError::Endpoint(_))));
+        assert_matches!("A > A".parse::<Link>(), Err(SpellingError::Link(_)));
+        assert_matches!("A > b".parse::<Link>(), Err(SpellingError::Endpoint(_)));
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! Node failures, spares and checkpoints under the policies that run pod by pod.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use switchyard_engine::metric::Metric;
@@ -85,7 +86,7 @@ fn a_pod_that_is_always_interrupted_or_never_fits_does_not_keep_the_replay_going
     conditions.reliability.failure_rate = 1_000.0;
     conditions.reliability.repair = Repair::Fixed(SimDuration::ZERO);
     let endless = run("kube-scheduler", &fleet, &[job(1, 0, 1, 8_640_000, 8_640_000)], &conditions);
-    assert!(matches!(endless.stopped, Some(Stopped::NoProgress { .. })), "{:?}", endless.stopped);
+    assert_matches!(endless.stopped, Some(Stopped::NoProgress { .. }), "{:?}", endless.stopped);
 
     let mut huge = job(1, 0, 1, 60, 60);
     Arc::make_mut(&mut huge.spec).shape = Shape::Nodes { nodes: 1, per_node: Resources { gpus: 9, ..NODE } };

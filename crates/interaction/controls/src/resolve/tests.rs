@@ -1,15 +1,16 @@
 //! Tests how intents resolve into actions.
 
 #![allow(clippy::unwrap_used, clippy::panic)]
-use switchyard_model::{JobId, ReplicaId};
+use std::assert_matches;
 
-use super::*;
 use switchyard_actions::resolve::*;
 use switchyard_actions::selection;
 use switchyard_actions::testing::{job, pass, world};
 use switchyard_actions::thing::Thing;
-use switchyard_model::{NodeId, RackId};
+use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Command, Endpoint, World};
+
+use super::*;
 
 fn at<'a>(world: &'a World, selection: &'a [Thing]) -> IntentContext<'a> {
     IntentContext { world, selection }
@@ -112,7 +113,7 @@ fn a_job_is_cut_off_with_its_nodes_while_it_runs() {
     let Action::Apply(commands) = resolve(&intent, &at(&world, &[Thing::Job(JobId(7))])).unwrap() else {
         panic!()
     };
-    assert!(matches!(commands.as_slice(), [Command::Partition(side)] if side.len() == 2));
+    assert_matches!(commands.as_slice(), [Command::Partition(side)] if side.len() == 2);
     pass(&mut world, 700);
     assert!(resolve(&intent, &at(&world, &[Thing::Job(JobId(7))])).is_err(), "it has ended");
     let said = selection::visible(&world, Thing::Job(JobId(7))).unwrap_err().to_string();

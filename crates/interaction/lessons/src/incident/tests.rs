@@ -1,6 +1,8 @@
 //! Incidents can be played to their end, and every step fits the page.
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
+
 use switchyard_incident::BUILT_IN;
 use switchyard_model::SimTime;
 
@@ -82,10 +84,11 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
     let (verdict, shown, at) = press(LabIntent::Next);
     assert!(verdict.text.starts_with("No, it was the database.") && verdict.rows.is_empty());
     let panel = verdict.investigation.unwrap().panel;
-    assert!(
-        matches!(panel, Panel::Verdict(Some((answer, _)), hops, 0.2) if answer == "slurmdbd" && hops.len() == 3)
+    assert_matches!(
+        panel,
+        Panel::Verdict(Some((answer, _)), hops, 0.2) if answer == "slurmdbd" && hops.len() == 3
     );
-    assert!(matches!(shown[..], [Some(Thing::Accounting), Some(Thing::Accounting), Some(Thing::Replica(_))]));
+    assert_matches!(shown[..], [Some(Thing::Accounting), Some(Thing::Accounting), Some(Thing::Replica(_))]);
     assert_eq!((at, press(LabIntent::Investigate(InvestigateIntent::Replay)).1), (900, shown));
     assert_eq!(press(LabIntent::Back).0.step, "verdict");
     let (red_herrings, ..) = press(LabIntent::Next);

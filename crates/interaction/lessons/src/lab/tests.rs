@@ -6,6 +6,7 @@ mod course;
 mod sweep;
 mod wording;
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -299,7 +300,7 @@ fn a_button_that_can_no_longer_work_leaves_a_free_step_unchanged() {
     page.press("Immediately").act(r#"{"crash_node":"n0"}"#);
     page.session.press(&LabIntent::Press(0), page.time.world()).unwrap();
     let effects = page.session.update(page.time.world()).unwrap();
-    assert!(matches!(&effects[..], [Effect::Notice(why)] if why.contains("already down")), "{effects:?}");
+    assert_matches!(&effects[..], [Effect::Notice(why)] if why.contains("already down"), "{effects:?}");
     page.is_at("act").send(&LabIntent::Next).settle();
     page.is_at("watch");
 }

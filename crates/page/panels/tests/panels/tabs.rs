@@ -1,5 +1,9 @@
 //! What can be pressed in the views of Details sends the intent that it stands for.
 
+use std::assert_matches;
+
+use egui_kittest::Harness;
+use egui_kittest::kittest::Queryable;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::thing::Thing;
@@ -8,8 +12,6 @@ use switchyard_sim::{Command, Order, Sabotage, World};
 use switchyard_view::queue_table::{QueueView, Sort};
 
 use crate::harness::{Open, SIZES, Shown, page, pass, until_entries, yard};
-use egui_kittest::Harness;
-use egui_kittest::kittest::Queryable;
 
 fn open(world: World, tab: Tab, message: Option<u64>) -> Harness<'static, Shown> {
     page(world, SIZES[0], Open { tab: Some(tab), message, ..Open::default() })
@@ -133,5 +135,5 @@ fn a_chart_shows_the_values_under_the_pointer_and_a_click_goes_to_that_time() {
     page.drop_at(pos);
     page.run_steps(3);
     let sent = &page.state().sent;
-    assert!(matches!(sent[..], [Intent::Seek { secs: 250.0..330.0 }]), "{sent:?}");
+    assert_matches!(sent[..], [Intent::Seek { secs: 250.0..330.0 }], "{sent:?}");
 }

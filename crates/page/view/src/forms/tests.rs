@@ -1,6 +1,8 @@
 //! Each form does what its command line does in the terminal, and explains what is impossible.
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
+
 use switchyard_actions::testing::{job, pass, world};
 use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, Profile};
@@ -79,13 +81,10 @@ fn each_impossible_field_of_a_job_is_explained() {
     insta::assert_snapshot!(both.size.unwrap(), @"A job can have at most 32 GPUs on this cluster.");
     insta::assert_snapshot!(both.duration.unwrap(), @"Enter a time such as 30 min, 2 h or 1:30:00.");
     for size in ["", "0", "-1", "1.5", "99999999999999999999"] {
-        assert!(matches!(problems(size, "1 h"), JobProblems { size: Some(_), duration: None }), "{size}");
+        assert_matches!(problems(size, "1 h"), JobProblems { size: Some(_), duration: None }, "{size}");
     }
     for duration in ["", "0", "-1", "-2 h", "366 d", "nan h", "inf", "1e99 s"] {
-        assert!(
-            matches!(problems("8", duration), JobProblems { size: None, duration: Some(_) }),
-            "{duration}"
-        );
+        assert_matches!(problems("8", duration), JobProblems { size: None, duration: Some(_) }, "{duration}");
     }
     for text in ["90", "90 MIN", "1.5h", "1:30:00", "5400 s"] {
         assert_eq!(parse_duration(text), Ok(SimDuration::from_secs(5_400)), "{text}");
@@ -151,5 +150,5 @@ fn the_form_starts_from_the_job_that_was_just_added_and_replaces_it() {
     form.request(&draft).unwrap().intents[..2].iter().for_each(|intent| apply(&mut world, intent));
     pass(&mut world, 30);
     let states = Vec::from_iter(world.cluster_state().jobs().values().map(|job| job.state));
-    assert!(matches!(states[..], [JobState::Finished(_), JobState::Running]), "{states:?}");
+    assert_matches!(states[..], [JobState::Finished(_), JobState::Running], "{states:?}");
 }

@@ -1,6 +1,8 @@
 //! Requests, states and events on a cluster of four nodes.
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 use switchyard_actions::host::{EventCursor, PageState, State};
 use switchyard_actions::testing::{job, pass, world};
@@ -28,7 +30,7 @@ fn invalid_requests_are_refused_and_redundant_ones_do_nothing() {
     assert_eq!(admit(r#"act {"set_policy":"\ud800"}"#).unwrap_err().code, "invalid");
     assert_eq!(admit(r#"act {"set_policy":"easy-machine"}"#), Ok(Request::State));
     assert_eq!(admit(r#"act {"do":{"set_backfill":true}}"#), Ok(Request::State));
-    assert!(matches!(admit(r#"act {"do":{"set_backfill":false}}"#), Ok(Request::Act(_))));
+    assert_matches!(admit(r#"act {"do":{"set_backfill":false}}"#), Ok(Request::Act(_)));
 }
 
 #[test]

@@ -2,6 +2,8 @@
 #![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+use std::assert_matches;
+
 use switchyard_runs::import::{FleetChoice, Output, Reader, Receiver, TraceReport};
 
 use super::Standing::{Refused, Unused, Used};
@@ -237,7 +239,7 @@ fn a_page_without_the_bytes_gets_the_same_jobs_in_chunks() {
     let rows: String = (0..2_500).map(|n| format!("{n},{},1,u{}\n", 1 + n % 50, n % 7)).collect();
     let import = of(&[("j.csv", &format!("submit,runtime,procs,user\n{rows}")), MAIN, NODES]);
     let unread = import.source(FleetChoice::Described, 1).unwrap();
-    assert!(matches!(unread.loaded_world(), Err(Error::NotLoaded)));
+    assert_matches!(unread.loaded_world(), Err(Error::NotLoaded));
     let request = Request::Prepare(unread.clone());
     let without_bytes = serde_json::from_str(&serde_json::to_string(&request).unwrap()).unwrap();
     let (mut receiver, mut shares) = (Receiver::new(without_bytes), Vec::new());
@@ -306,7 +308,7 @@ fn the_offer_warns_of_work_that_the_partitions_time_limit_cuts_off() {
 fn a_canceled_cluster_is_read_when_the_list_opens_again() {
     let mut import = of(&[JOBS, MAIN, NODES, GRES]);
     import.apply(&ImportIntent::Remove(GRES.0.into()));
-    assert!(matches!(import.request(), Some(Request::Sites(_))));
+    assert_matches!(import.request(), Some(Request::Sites(_)));
     import.cancel();
     assert!(import.finish().unwrap().0.starts_with("Reading was canceled"));
     assert!(import.source(FleetChoice::Described, 1).is_none());

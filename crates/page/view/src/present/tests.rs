@@ -1,6 +1,8 @@
 //! The slides of each demonstration on the first screen's cluster.
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
+
 use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_controls::intent::Cut;
 use switchyard_controls::resolve::resolve;
@@ -47,7 +49,7 @@ fn an_election_stops_at_each_phase_and_ends_when_the_winner_leads() {
     }
     let letter = world.leader().unwrap().0.id().letter();
     assert_eq!(slides.current().caption.title, format!("With 3 of 5 votes, {letter} is the new leader."));
-    assert!(matches!(slides.view(), PresentView::Slides { current: 4, is_last: true, .. }));
+    assert_matches!(slides.view(), PresentView::Slides { current: 4, is_last: true, .. });
 }
 
 #[test]

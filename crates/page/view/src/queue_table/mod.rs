@@ -256,6 +256,8 @@ fn summary(world: &World, accounts: &Accounts, filter: QueueFilter, part: Option
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used, clippy::panic)]
+    use std::assert_matches;
+
     use super::*;
     use switchyard_actions::queue::{Cause, Column};
     use switchyard_actions::testing::{job, pass, world};
@@ -288,10 +290,7 @@ mod tests {
         assert_eq!(view.start_words(&first.waiter.expected()), "00:11", "job 1 ends by 00:10:03");
         assert_eq!(view.start_words(&second.waiter.expected()), "00:21", "job 2 ends by 00:20:03");
         assert_eq!((first.waiter.why.slurm(), first.waits(view.now).as_str()), ("Resources", "58 s"));
-        assert!(matches!(
-            second.waiter.why,
-            Why::Reason(Reason::WouldDelayReservation { head: JobId(2), .. })
-        ));
+        assert_matches!(second.waiter.why, Why::Reason(Reason::WouldDelayReservation { head: JobId(2), .. }));
         assert_eq!(second.waiter.why.slurm(), "Priority");
     }
 

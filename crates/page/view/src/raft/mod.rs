@@ -198,6 +198,8 @@ pub fn timer_words(world: &World, status: &Status) -> String {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use std::assert_matches;
+
     use super::*;
     use switchyard_actions::testing::{job, pass, world};
     use switchyard_sim::Command;
@@ -248,7 +250,7 @@ mod tests {
         let dead = &view.rows[old.index()];
         assert_eq!(dead.role, "down");
         let kept = dead.cells.first();
-        assert!(matches!(kept, Some(Cell::Entry { safety: Safety::Durable, .. })), "{kept:?}");
+        assert_matches!(kept, Some(Cell::Entry { safety: Safety::Durable, .. }));
         assert_eq!(dead.cells.last(), Some(&Cell::Empty), "the no-op of the new term is not on its disk");
         let entries = LogTable::of(&world, None, None).entries;
         let held = [&entries[0], entries.last().unwrap()].map(|row| row.holdings[old.index()]);

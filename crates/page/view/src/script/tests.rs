@@ -1,6 +1,8 @@
 //! Drives the script editor on a real world, with a worker that answers at once.
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
+
 use switchyard_actions::testing::pass;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{LongestWait, Scorer};
@@ -174,7 +176,7 @@ fn the_backfill_switch_scores_the_script_again() {
     };
     let effects = page.state.follow(setting);
     let has_both = |policy: &Policy| policy.has_backfill() && policy.script().is_some();
-    assert!(matches!(&effects[..], [Effect::Score(entry)] if entry.policy.as_ref().is_some_and(has_both)));
+    assert_matches!(&effects[..], [Effect::Score(entry)] if entry.policy.as_ref().is_some_and(has_both));
 }
 
 #[test]

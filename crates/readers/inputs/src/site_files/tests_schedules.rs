@@ -1,6 +1,7 @@
 //! What the settings of a `slurm.conf` do to a schedule.
 #![allow(clippy::unwrap_used, clippy::float_cmp)] // exact, by hand
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use switchyard_model::{JobId, JobSpec, LicenceAsk, Resources, Shape, SimDuration, SimTime};
@@ -62,7 +63,7 @@ fn users_of_one_account_are_ranked_by_what_they_are_billed() {
         starts(&format!("{conf} TRESBillingWeights=CPU=1,GRES/gpu=2"), jobs, None),
         ["1", "2", "3", "4"]
     );
-    assert!(matches!(cluster(conf).2.order, Order::Multifactor(_)));
+    assert_matches!(cluster(conf).2.order, Order::Multifactor(_));
 }
 
 #[test]

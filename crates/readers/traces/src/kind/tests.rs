@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+use std::assert_matches;
+
 use super::FileKind::*;
 use super::*;
 
@@ -75,9 +77,9 @@ fn other_files_are_not_blamed_for_being_bad_traces() {
         kind("P1 → Arrival Time: 0, Burst Time: 4\nP2 → Arrival Time: 1, Burst Time: 3\n"),
         "a list of labeled values, not a table"
     );
-    assert!(matches!(classify("f", "hello\n"), Err(ReadError::UnknownFormat { .. })));
-    assert!(matches!(classify("f", " \n"), Err(ReadError::Empty { .. })));
-    assert!(matches!(classify("f", "<!DOCTYPE html>\n<html lang=\"en\">\n"), Err(ReadError::WebPage { .. })));
+    assert_matches!(classify("f", "hello\n"), Err(ReadError::UnknownFormat { .. }));
+    assert_matches!(classify("f", " \n"), Err(ReadError::Empty { .. }));
+    assert_matches!(classify("f", "<!DOCTYPE html>\n<html lang=\"en\">\n"), Err(ReadError::WebPage { .. }));
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Jobs whose pods wait for each other.
 
+use std::assert_matches;
+
 use proptest::prelude::*;
 use switchyard_kube::{GangEvent, Gangs, KubeScheduler, Profile};
 use switchyard_model::{JobId, SimDuration, SimTime};
@@ -36,7 +38,7 @@ fn a_job_that_is_restarted_three_times_waits_until_it_fits() {
     assert!(gangs.is_suspended(JobId(1)));
     gangs.remove(JobId(0), at(1000.0));
     let last = std::iter::from_fn(|| gangs.next_before(SimTime::MAX)).last();
-    assert!(matches!(last, Some((_, GangEvent::Bound { is_complete: true, .. }))));
+    assert_matches!(last, Some((_, GangEvent::Bound { is_complete: true, .. })));
 }
 
 proptest! {

@@ -126,6 +126,8 @@ impl Preempt {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use std::assert_matches;
+
     use super::*;
 
     fn configured(type_name: &str, mode: &str) -> Result<Option<Preempt>, String> {
@@ -176,12 +178,12 @@ mod tests {
         rules.set("strict_order", "1").unwrap();
         rules.set("reorder_count", "3").unwrap();
         // Slurm reads the number and ignores the rest. We do the same, but report it.
-        assert!(matches!(rules.set("requeue_delay", "7s"), Err(ParamProblem::Trailing { read: 7, .. })));
+        assert_matches!(rules.set("requeue_delay", "7s"), Err(ParamProblem::Trailing { read: 7, .. }));
         assert!(rules.youngest_first && rules.strict_order);
         assert_eq!((rules.reorder_count, rules.requeue_delay), (3, SimDuration::from_secs(7)));
         assert!(rules.set("preempt_reorder_count", "-1").is_err());
         assert_eq!(rules.reorder_count, 1);
-        assert!(matches!(rules.set("eldest_first", "1"), Err(ParamProblem::Unknown { .. })));
-        assert!(matches!(rules.set("min_exempt_priority", "1"), Err(ParamProblem::NotModelled { .. })));
+        assert_matches!(rules.set("eldest_first", "1"), Err(ParamProblem::Unknown { .. }));
+        assert_matches!(rules.set("min_exempt_priority", "1"), Err(ParamProblem::NotModelled { .. }));
     }
 }

@@ -146,6 +146,8 @@ fn yes(value: &str) -> Option<bool> {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -223,7 +225,7 @@ mod tests {
         ] {
             assert_eq!(rules.set(key, value).unwrap_err().to_string(), said);
         }
-        assert!(matches!(rules.set("PriorityWeight", "1"), Err(SettingError::Unknown { .. })));
+        assert_matches!(rules.set("PriorityWeight", "1"), Err(SettingError::Unknown { .. }));
         assert_eq!(rules, Multifactor::slurm());
     }
 }

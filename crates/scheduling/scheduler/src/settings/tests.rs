@@ -1,6 +1,8 @@
 //! Tests for setting policy parameters, individually and from whole configurations.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+use std::assert_matches;
+
 use switchyard_model::{PreemptMode, SimDuration};
 
 use super::*;
@@ -50,7 +52,7 @@ fn numbers_are_validated_and_ineffective_settings_are_noted() {
         said(policy.set("defer", "").unwrap()),
         ["defer is a Slurm parameter that is not modeled; the real schedule may differ"]
     );
-    assert!(matches!(policy.set("bf_wndow", "1"), Err(SettingError::Unknown { .. })));
+    assert_matches!(policy.set("bf_wndow", "1"), Err(SettingError::Unknown { .. }));
 }
 
 #[test]

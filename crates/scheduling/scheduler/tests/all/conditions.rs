@@ -1,5 +1,6 @@
 //! Replays with failures, checkpoints, spares and a fabric: small cases worked out by hand, and properties of every policy.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Health, Part, Profile, Profiles};
@@ -233,12 +234,12 @@ fn runs_that_can_never_finish_stop_and_say_why() {
     let mut conditions = Conditions::default();
     conditions.reliability.failure_rate = 500.0;
     let waiting = play(32, &[job(1, 32, 10_000_000)], &conditions).stopped;
-    assert!(matches!(waiting, Some(Stopped::TooFewNodes { job: JobId(1), .. })), "{waiting:?}");
+    assert_matches!(waiting, Some(Stopped::TooFewNodes { job: JobId(1), .. }));
     let too_large = play(32, &[job(1, 33, 100), job(2, 1, 100_000)], &conditions);
     assert_eq!((too_large.stopped, too_large.run.never_started.len()), (None, 1));
     conditions.reliability.repair = Repair::Fixed(SimDuration::ZERO);
     let failing = play(32, &[job(1, 32, 10_000_000)], &conditions).stopped;
-    assert!(matches!(failing, Some(Stopped::NoProgress { interruptions: 1_000, .. })), "{failing:?}");
+    assert_matches!(failing, Some(Stopped::NoProgress { interruptions: 1_000, .. }));
 }
 
 fn whole_job_policies() -> impl Iterator<Item = Policy> {

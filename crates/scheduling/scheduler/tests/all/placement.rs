@@ -1,15 +1,17 @@
 //! Placement rules and NVSwitch domains in whole policies.
 
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::harness::{at, job, spec, tasks};
 use proptest::prelude::*;
 use switchyard_model::{
     Domains, Fleet, FleetSpec, GpuSet, Job, JobId, JobSpec, NodeClass, NodeId, NodeShare, Oracle, Outcome,
     Placement, Resources, Shape, SimTime, Tier,
 };
 use switchyard_scheduler::{Cluster, PlacementRule, Plan, Policy, Reason, ReplayOptions, Scheduler, replay};
+
+use crate::harness::{at, job, spec, tasks};
 
 const fn gpus(gpus: u32) -> Shape {
     Shape::Nodes { nodes: 1, per_node: Resources { cpus: 1, gpus, memory_mib: 0 } }
@@ -67,7 +69,7 @@ fn scattered_over_domains() {
     // Once fewer GPUs are free than job 2 needs in total, its reason is a plain shortage.
     runs(&mut cluster, 3, 100, 0, 0b0000_0010);
     let reason = plan("easy", PlacementRule::FirstFit, &cluster, 0).waiting.remove(0).reason;
-    assert!(matches!(reason, Reason::Resources(_)), "{reason:?}");
+    assert_matches!(reason, Reason::Resources(_));
 }
 
 /// Node 0 has a whole NVSwitch domain free but no free CPUs, so the pending reason must not blame scattered GPUs.
@@ -82,7 +84,7 @@ fn in_one_domain_but_without_cpus() {
     runs(&mut cluster, 2, 100, 1, 0b0001_0001);
     cluster.submit(bound(3, 100, gpus(4)), at(0)).unwrap();
     let reason = plan("easy", PlacementRule::FirstFit, &cluster, 0).waiting.remove(0).reason;
-    assert!(matches!(reason, Reason::FragmentedResources(_)), "{reason:?}");
+    assert_matches!(reason, Reason::FragmentedResources(_));
 }
 
 /// Job 1 needs 5 GPUs, but each NVSwitch domain has 4. Job 2 needs two nodes, but no domain spans nodes.
@@ -176,7 +178,7 @@ fn the_gpus_of_a_reserved_board_are_kept() {
         assert_eq!(plan.head_reservation().unwrap().waits_for, [JobId(1)], "{rule:?}");
         assert_eq!(plan.starts.len(), 0, "{rule:?}");
         let reason = &plan.waiting.last().unwrap().reason;
-        assert!(matches!(reason, Reason::WouldDelayReservation { head: JobId(3), .. }), "{rule:?}");
+        assert_matches!(reason, Reason::WouldDelayReservation { head: JobId(3), .. }, "{rule:?}");
     }
 }
 

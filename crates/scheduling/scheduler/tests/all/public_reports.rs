@@ -1,11 +1,9 @@
 //! Regression tests for bugs reported in other schedulers. Each cites its source.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::harness::{
-    at, gpu_cluster, gpu_nodes, job, on, pass, plan, site_cluster, spec, started, tasks, told,
-};
 use switchyard_model::{
     Domains, Fleet, FleetError, FleetSpec, Job, JobConstraints, JobId, LicenceAsk, NodeClass, NodeId,
     Outcome, Partition, Resources, Shape, SimDuration, Site,
@@ -13,6 +11,10 @@ use switchyard_model::{
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 use switchyard_scheduler::{
     Cluster, Multifactor, Order, Policy, Reason, ReplayOptions, Run, Scheduler, Weights, replay,
+};
+
+use crate::harness::{
+    at, gpu_cluster, gpu_nodes, job, on, pass, plan, site_cluster, spec, started, tasks, told,
 };
 
 const EASY: [&str; 2] = ["easy", "easy-machine"];
@@ -236,7 +238,7 @@ fn capacity_is_counted_per_domain_and_not_per_sum() {
     let eight = Shape::Tasks { tasks: 8, per_task: Resources { cpus: 1, gpus: 1, memory_mib: 0 } };
     cluster.submit(on(one_domain(), spec(3, 1, 100, eight)), at(1)).unwrap();
     let plan = plan("easy", &cluster, 1);
-    assert!(matches!(plan.waiting[0].reason, Reason::ScatteredDomains { free: 8, domains: 2, most: 6, .. }));
+    assert_matches!(plan.waiting[0].reason, Reason::ScatteredDomains { free: 8, domains: 2, most: 6, .. });
     let sentence = "Needs 8 GPUs in one NVSwitch domain; 8 are free across 2 domains.";
     let evidence = "No domain has more than 6 GPUs free.";
     assert_eq!(told(&plan, 3), [sentence, evidence, "Resources"]);
@@ -256,7 +258,7 @@ fn capacity_is_counted_per_domain_and_not_per_sum() {
 #[test]
 fn nodes_without_capacity_are_skipped_and_unschedulable_jobs_do_not_hang_the_run() {
     let none = FleetSpec::uniform("none", 4, Resources { cpus: 0, gpus: 8, memory_mib: 0 });
-    assert!(matches!(none.build(), Err(FleetError::NoCpus { .. })));
+    assert_matches!(none.build(), Err(FleetError::NoCpus { .. }));
     let classes = vec![
         NodeClass::new("cpu", 2, Resources::cpus(8)),
         NodeClass::new("gpu", 1, Resources { cpus: 8, gpus: 2, memory_mib: 0 }),

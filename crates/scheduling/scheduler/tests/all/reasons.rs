@@ -1,8 +1,11 @@
 //! Tests each capacity-related pending reason and its wording, with the smallest state that causes it.
 
-use crate::harness::{at, gpu_cluster, gpu_nodes, pass, plan, processors, reason, spec, tasks, told};
+use std::assert_matches;
+
 use switchyard_model::{GpuSet, JobId, NodeId, Outcome, Resources, Shape};
 use switchyard_scheduler::{Family, Policy, Reason, Scheduler};
+
+use crate::harness::{at, gpu_cluster, gpu_nodes, pass, plan, processors, reason, spec, tasks, told};
 
 /// Each of four nodes has 3 of its 8 GPUs in use, so 20 GPUs are free. Job 2 needs all 32.
 #[test]
@@ -12,7 +15,7 @@ fn resources_for_empty_nodes() {
     pass("easy", &mut cluster, 0);
     cluster.submit(spec(2, 1, 100, gpu_nodes(4, 8)), at(1)).unwrap();
     let plan = plan("easy", &cluster, 1);
-    assert!(matches!(reason(&plan, 2), Reason::Resources(_)));
+    assert_matches!(reason(&plan, 2), Reason::Resources(_));
     let expected = ["Needs 4 nodes; none are free.", "20 GPUs are free, on 4 busy nodes.", "Resources"];
     assert_eq!(told(&plan, 2), expected);
 }
@@ -39,7 +42,7 @@ fn fragmented_resources() {
     cluster.submit(spec(2, 1, 100, gpu_nodes(1, 8)), at(1)).unwrap();
     cluster.submit(spec(3, 1, 100, gpu_nodes(2, 4)), at(1)).unwrap();
     let plan = plan("easy", &cluster, 1);
-    assert!(matches!(reason(&plan, 2), Reason::FragmentedResources(_)));
+    assert_matches!(reason(&plan, 2), Reason::FragmentedResources(_));
     let scattered = "9 GPUs are free on 3 busy nodes. That is enough in total, but too fragmented.";
     assert_eq!(told(&plan, 2), ["Needs 1 node; none are free.", scattered, "Resources"]);
     insta::assert_snapshot!(told(&plan, 3)[0], @"Needs 2 nodes with 4 GPUs and 4 CPUs each, but no node has that much free.");
@@ -54,7 +57,7 @@ fn would_delay_the_reservation() {
     cluster.submit(spec(3, 0, 500, tasks(1)), at(0)).unwrap();
     for policy in ["easy", "easy-machine"] {
         let plan = plan(policy, &cluster, 40);
-        assert!(matches!(reason(&plan, 3), Reason::WouldDelayReservation { head: JobId(2), .. }), "{policy}");
+        assert_matches!(reason(&plan, 3), Reason::WouldDelayReservation { head: JobId(2), .. }, "{policy}");
         let sentence = "Fits, but could delay job 2.";
         let evidence = "Its time limit is 8 min 20 s, but job 2 is due to start in 1 min 40 s, at 00:02:20.";
         assert_eq!(told(&plan, 3), [sentence, evidence, "Priority"], "{policy}");
@@ -69,7 +72,7 @@ fn behind_the_first_job() {
     cluster.submit(spec(2, 0, 100, tasks(8)), at(0)).unwrap();
     cluster.submit(spec(3, 0, 10, tasks(1)), at(0)).unwrap();
     let off = plan("fcfs", &cluster, 0);
-    assert!(matches!(reason(&off, 2), Reason::Resources(_)));
+    assert_matches!(reason(&off, 2), Reason::Resources(_));
     let expected = [
         "Queued behind job 2.",
         "It fits now, but backfill is off, so jobs start strictly in order.",

@@ -1,5 +1,6 @@
 //! Custom schedulers: scripts that equal built-in policies, their errors, and their limits.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -150,7 +151,7 @@ fn a_job_that_schedule_skips_has_a_reason() {
     let plan = Scheduler::new(named("fcfs").with_custom(Arc::new(LastOnly))).plan(&cluster, at(0));
     assert_eq!((started(&plan), plan.starts[0].backfilled), (vec![3], true));
     assert_eq!(*reason(&plan, 1), Reason::NotChosen);
-    assert!(matches!(reason(&plan, 2), Reason::Resources(_)));
+    assert_matches!(reason(&plan, 2), Reason::Resources(_));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The textbook policies against worked examples. "The book" is Silberschatz, Galvin and Gagne, Operating System Concepts,
 //! 10th edition.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use proptest::prelude::*;
@@ -127,10 +128,10 @@ fn parameters_are_checked_and_stored() {
         assert_eq!(serde_json::from_str::<Policy>(&serde_json::to_string(&policy).unwrap()).unwrap(), policy);
     }
     for name in ["rr+quantum=0", "rr+quantum=soon", "priority+first=1", "priority+preemptive=maybe"] {
-        assert!(matches!(policy(name), Err(SettingError::Value { .. })), "{name}");
+        assert_matches!(policy(name), Err(SettingError::Value { .. }), "{name}");
     }
     for name in ["fcfs+quantum=2", "rr+first=lowest"] {
-        assert!(matches!(policy(name), Err(SettingError::NoPart { .. })), "{name}");
+        assert_matches!(policy(name), Err(SettingError::NoPart { .. }), "{name}");
     }
 }
 

@@ -1,6 +1,8 @@
 //! Tests of the sentences for events.
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
+
 use super::*;
 use crate::testing::{job, pass, world};
 
@@ -23,7 +25,7 @@ fn the_default_filter_hides_routine_events_but_not_a_job_that_a_fault_stopped() 
     pass(&mut world, 60);
     let mut lines = words(&world, EventFilter::default());
     lines.retain(|line| line.starts_with("Job") || line.contains(" is up "));
-    assert!(matches!(&lines[..], [only] if only.starts_with("Job 7 was requeued")), "{lines:?}");
+    assert_matches!(&lines[..], [only] if only.starts_with("Job 7 was requeued"), "{lines:?}");
 }
 
 #[test]

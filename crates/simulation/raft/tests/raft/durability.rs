@@ -1,5 +1,7 @@
 //! Uses slow disks to test that state is durable before it is sent or counted.
 
+use std::assert_matches;
+
 use switchyard_raft::{Body, Message, Role};
 
 use crate::harness::solo::append;
@@ -177,7 +179,7 @@ fn a_new_term_drops_replies_that_wait_for_the_disk() {
     let answers = solo.take();
     assert_eq!(answers.len(), 1);
     assert_eq!((answers[0].to, answers[0].term), (3, 2));
-    assert!(matches!(answers[0].body, Body::AppendReply { .. }));
+    assert_matches!(answers[0].body, Body::AppendReply { .. });
 }
 
 /// Unacknowledged writes may survive a crash, and the replica restarts with them.

@@ -1,5 +1,7 @@
 //! No message can make a replica panic or break its guarantees.
 
+use std::assert_matches;
+
 use proptest::prelude::*;
 use switchyard_raft::{
     AppendOutcome, Body, Entry, Membership, Message, Payload, ReadMode, Snapshot, StepError,
@@ -127,7 +129,7 @@ fn refusals_say_what_is_wrong() {
     let mut step = |from, to, term, body| solo.node.step(Message { from, to, term, body }).unwrap_err();
     assert_eq!(step(2, 3, 2, heartbeat(0)), StepError::WrongRecipient { to: 3, id: 1 });
     assert_eq!(step(1, 1, 2, heartbeat(0)), StepError::OwnMessage { id: 1 });
-    assert!(matches!(step(2, 1, 0, vote(0, 0)), StepError::NoTerm { from: 2, kind: "vote" }));
+    assert_matches!(step(2, 1, 0, vote(0, 0)), StepError::NoTerm { from: 2, kind: "vote" });
     let place = |error| match error {
         StepError::MalformedEntries { place, .. } => place,
         _ => panic!("{error:?}"),
@@ -144,6 +146,6 @@ fn refusals_say_what_is_wrong() {
     let term = solo.node.term();
     for body in [accepted(99, 0), accepted(1, 999), Body::HeartbeatReply { round: 999 }] {
         let error = solo.node.step(Message { from: 2, to: 1, term, body });
-        assert!(matches!(error, Err(StepError::UnaskedAnswer { from: 2, .. })), "{error:?}");
+        assert_matches!(error, Err(StepError::UnaskedAnswer { from: 2, .. }));
     }
 }

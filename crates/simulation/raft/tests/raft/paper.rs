@@ -1,6 +1,8 @@
 //! The rules of the Raft paper (Ongaro, Ousterhout, "In search of an understandable consensus algorithm", extended version),
 //! by section, each on one replica with messages made by hand.
 
+use std::assert_matches;
+
 use switchyard_raft::{AppendOutcome, Body, Index, Message, Restored, Role, Term};
 
 use crate::harness::solo::{accepted, append, grants, heartbeat, outcome, vote, vote_reply};
@@ -43,7 +45,7 @@ fn a_higher_term_makes_a_follower() {
 fn an_old_term_is_refused() {
     let mut solo = solo(3, 5, &[1]);
     let answer = solo.step(2, 4, append((1, 1), entries(2, &[4]), 2));
-    assert!(matches!(outcome(&answer), AppendOutcome::Rejected { .. }));
+    assert_matches!(outcome(&answer), AppendOutcome::Rejected { .. });
     assert_eq!(answer[0].term, 5);
     assert_eq!(log_terms(&solo.node), [1]);
     let answer = solo.step(2, 4, heartbeat(1));

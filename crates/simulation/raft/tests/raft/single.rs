@@ -1,5 +1,7 @@
 //! The API of a single replica: startup, errors and status.
 
+use std::assert_matches;
+
 use switchyard_raft::{
     Config, ConfigError, Entry, HardState, NewError, ProposeError, RawNode, Restored, Role,
 };
@@ -27,7 +29,7 @@ fn invalid_options_are_rejected() {
     assert_eq!(change(|c| c.heartbeat_ticks = 0), ConfigError::NoHeartbeat);
     let text = change(|c| c.election_ticks = 2).to_string();
     assert!(text.contains("election_ticks is 2 and heartbeat_ticks is 2"), "{text}");
-    assert!(matches!(change(|c| c.election_ticks = u32::MAX), ConfigError::ElectionTooLong { .. }));
+    assert_matches!(change(|c| c.election_ticks = u32::MAX), ConfigError::ElectionTooLong { .. });
     let zero = |option| ConfigError::ZeroLimit { option };
     assert_eq!(change(|c| c.max_inflight = 0), zero("max_inflight"));
     assert_eq!(change(|c| c.max_entries_per_message = 0), zero("max_entries_per_message"));
@@ -45,8 +47,8 @@ fn a_damaged_disk_is_refused() {
     let mut holed = entries(1, &[1, 1, 1]);
     holed.remove(1);
     assert_eq!(error(config(), with(holed)), NewError::Gap { expected: 2, found: 3 });
-    assert!(matches!(error(config(), with(entries(1, &[2, 1]))), NewError::FallingTerm { index: 2, .. }));
-    assert!(matches!(error(config(), with(entries(1, &[0]))), NewError::FallingTerm { index: 1, .. }));
+    assert_matches!(error(config(), with(entries(1, &[2, 1]))), NewError::FallingTerm { index: 2, .. });
+    assert_matches!(error(config(), with(entries(1, &[0]))), NewError::FallingTerm { index: 1, .. });
     assert_eq!(error(config(), with(entries(1, &[6]))), NewError::TermBehindLog { term: 5, last_term: 6 });
     assert_eq!(
         error(config(), on_disk(5, None, 3, &[1, 1])),

@@ -1,5 +1,7 @@
 //! Log compaction, and followers that need a snapshot.
 
+use std::assert_matches;
+
 use switchyard_raft::{
     AppendOutcome, Body, CompactError, Config, Membership, Message, NewError, PeerId, ProgressState,
     Restored, Snapshot, StepError, Term,
@@ -194,7 +196,7 @@ fn an_old_append_at_the_snapshot_boundary_truncates_nothing() {
     assert_eq!((solo.node.log().first_index(), log_terms(&solo.node)), (5, vec![2, 2]));
     let conflict = append((1, 3), entries(4, &[1]), 3);
     let refusal = solo.node.step(Message { from: 2, to: 1, term: 2, body: conflict });
-    assert!(matches!(refusal, Err(StepError::CommittedConflict { index: 4, .. })), "{refusal:?}");
+    assert_matches!(refusal, Err(StepError::CommittedConflict { index: 4, .. }));
 }
 
 /// redisraft #43, etcd #12691: a snapshot and a log that don't connect can't have been written together.
@@ -211,5 +213,5 @@ fn a_log_that_misses_the_snapshot_is_refused() {
     assert_eq!(refusal(6, &[2]), NewError::Gap { expected: 5, found: 6 });
     assert_eq!(refusal(2, &[1, 1]), NewError::SnapshotOffLog { index: 4, term: 2 });
     assert_eq!(refusal(2, &[1, 1, 1, 2]), NewError::SnapshotOffLog { index: 4, term: 2 });
-    assert!(matches!(refusal(5, &[1]), NewError::FallingTerm { index: 5, .. }));
+    assert_matches!(refusal(5, &[1]), NewError::FallingTerm { index: 5, .. });
 }

@@ -1,8 +1,11 @@
 //! Operator requests for jobs and nodes, which must survive a leader change.
 
-use crate::harness::{assert_sound, job, pass, world};
+use std::assert_matches;
+
 use switchyard_model::{JobId, NodeId, Outcome, SimTime};
 use switchyard_sim::{Command, CommandError, JobRecord, JobState, Order, OrderError, World};
+
+use crate::harness::{assert_sound, job, pass, world};
 
 fn order(world: &mut World, order: Order) {
     world.apply(Command::Order(order)).unwrap();
@@ -129,7 +132,7 @@ fn invalid_orders_are_rejected_with_a_message() {
     insta::assert_snapshot!(refused(&mut world, Order::Hold(JobId(1))).to_string(), @"Job 1 has already ended.");
     insta::assert_snapshot!(refused(&mut world, Order::Hold(JobId(2))).to_string(), @"Job 2 is running; cancel or requeue it instead.");
     insta::assert_snapshot!(refused(&mut world, Order::Resume(NodeId(0))).to_string(), @"It is already in that state.");
-    assert!(matches!(refused(&mut world, Order::Drain(NodeId(7))), CommandError::NoSuchNode { .. }));
+    assert_matches!(refused(&mut world, Order::Drain(NodeId(7))), CommandError::NoSuchNode { .. });
 }
 
 /// Found by fault injection: a job ends while a leadership transfer blocks proposals, and its node dies

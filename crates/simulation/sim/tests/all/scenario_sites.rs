@@ -1,9 +1,12 @@
 //! A scenario file with a site, a date and an initial state.
 
-use crate::harness::{assert_sound, pass};
+use std::assert_matches;
+
 use serde_json::{Value, json};
 use switchyard_model::{JobId, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World};
+
+use crate::harness::{assert_sound, pass};
 
 /// At 60 s, job 1 has been running on node 0 for 50 s, node 1 is drained, and job 2 is pending.
 fn file() -> Value {
@@ -67,7 +70,7 @@ fn a_scenario_keeps_its_environment_when_it_is_written_and_read() {
 fn a_written_scenario_leaves_out_the_keys_that_it_does_not_use() {
     let text = r#"{"version":2,"name":"x","seed":0,"workload":{"jobs":[{"at":"0 s","nodes":1,"runs":"1 s","limit":"2 s"}]},"policy":"fcfs","replicas":3,"#;
     let scenario = Scenario::from_json(&format!(r#"{text}"site":{{}}}}"#)).unwrap();
-    assert!(matches!(scenario.workload, WorkloadSource::Jobs(_)));
+    assert_matches!(scenario.workload, WorkloadSource::Jobs(_));
     assert!(serde_json::to_string(&scenario).unwrap().starts_with(&format!(r#"{text}"timing":"#)));
 }
 

@@ -1,7 +1,10 @@
 //! The scenarios that ship with the project run, and break nothing.
 
-use crate::harness::{assert_sound, pass};
+use std::assert_matches;
+
 use switchyard_sim::{Scenario, ScenarioError, WorkloadSource, World};
+
+use crate::harness::{assert_sound, pass};
 
 #[test]
 fn the_first_screen_is_busy_within_minutes() {
@@ -44,7 +47,7 @@ fn a_missing_trace_is_reported() {
     let workload = WorkloadSource::Trace { file: "my.swf".into(), as_is: false };
     let scenario = Scenario { workload, ..Scenario::yard(1) };
     let refused = World::from_scenario(&scenario, None).unwrap_err();
-    assert!(matches!(refused, ScenarioError::NoTrace { .. }));
+    assert_matches!(refused, ScenarioError::NoTrace { .. });
     insta::assert_snapshot!(refused.to_string(), @r#"scenario: the workload trace "my.swf" was not loaded"#);
 }
 

@@ -1,5 +1,7 @@
 //! Silent faults and daemons in a running world: each changes what the real one changes, and no more.
 
+use std::assert_matches;
+
 use switchyard_model::{JobId, NodeId, Outcome, SimTime};
 use switchyard_sim::faults::Scope;
 use switchyard_sim::operations::{Daemon, Fault, FaultKind, Finding, Mode};
@@ -245,14 +247,14 @@ fn a_fault_needs_just_its_targets() {
         apply(r#"{"inject": {"fault": "gpu_hot", "node": "n1"}}"#),
         Err(CommandError::FaultTarget(FaultKind::GpuHot))
     );
-    assert!(matches!(
+    assert_matches!(
         apply(r#"{"inject": {"fault": "gpu_hot", "node": "n1", "gpu": 8}}"#),
         Err(CommandError::NoSuchGpu { .. })
-    ));
-    assert!(matches!(
+    );
+    assert_matches!(
         apply(r#"{"inject": {"fault": "logs_lost", "node": "n4"}}"#),
         Err(CommandError::NoSuchNode { .. })
-    ));
+    );
     assert_eq!(apply(r#"{"repair": {"fault": "rpc_flood"}}"#), Err(CommandError::NoSuchFault));
     assert_eq!(
         [0, 1].map(|_| apply(r#"{"inject": {"fault": "rpc_flood"}}"#)),

@@ -1,6 +1,8 @@
 //! The boards against schedules worked out by hand, and against the live cluster.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+use std::assert_matches;
+
 use rand::Rng as _;
 use switchyard_controls::intent::{BoardIntent, RaftIntent};
 use switchyard_exercises::job_table::{EXAMPLES, JobTable};
@@ -233,14 +235,14 @@ fn the_goal_may_leave_a_node_idle_for_a_short_job() {
     // Waits of 10, 0, 16 and 2 minutes.
     let mut page = handed_out("nodes=1&jobs=0:1:8,1:1:4,2:1:9,3:1:5");
     let board = page.view().board.unwrap();
-    assert!(matches!(board.content, BoardContent::Schedule(view) if view.goal.to_string() == "7"));
+    assert_matches!(board.content, BoardContent::Schedule(view) if view.goal.to_string() == "7");
     assert_eq!(page.send(&place_piece(1, 2)).send(&place_piece(3, 6)).view().goal_met, Some(true));
 }
 
 #[test]
 fn a_handout_keeps_the_decimals_of_its_goal() {
     let board = handed_out("nodes=1&jobs=0:1:2,0:1:1,0:1:4").view().board.unwrap();
-    assert!(matches!(board.content, BoardContent::Schedule(view) if view.goal.to_string() == "1.33"));
+    assert_matches!(board.content, BoardContent::Schedule(view) if view.goal.to_string() == "1.33");
 }
 
 #[test]
@@ -314,7 +316,7 @@ fn a_handout_ends_on_its_solution_unless_that_would_give_away_a_point() {
     let mut skipped = Page::of(Arc::clone(&lab)).press("Skip the challenge").view();
     let board = skipped.board.clone().unwrap();
     assert!(!board.is_open && !board.keeps_scene());
-    assert!(matches!(board.content, BoardContent::Sheet(sheet) if sheet.wait(1).unwrap().to_string() == "8"));
+    assert_matches!(board.content, BoardContent::Sheet(sheet) if sheet.wait(1).unwrap().to_string() == "8");
     skipped.treat_unearned_solution(false);
     assert!(skipped.text.ends_with("This is its solution."));
     skipped.treat_unearned_solution(true);

@@ -1,5 +1,7 @@
 //! The built-in labs fit the caption band and the action bar, and say clearly whether a guess was right.
 
+use std::assert_matches;
+
 use super::*;
 
 /// Unlike a walk through the lab, this also covers steps that only a bug in the simulator leads to.
@@ -14,7 +16,7 @@ fn every_step_fits_the_page_and_every_reply_starts_with_yes_or_no() {
             assert_fits(&player.view());
             for reply in step.answers.iter().filter_map(|answer| answer.reply.as_ref()) {
                 let reply = reply.fill(player.facts(&player.world));
-                assert!(matches!(reply.split([',', '.']).next(), Some("Yes" | "No")), "{reply}");
+                assert_matches!(reply.split([',', '.']).next(), Some("Yes" | "No"), "{reply}");
             }
         }
     }

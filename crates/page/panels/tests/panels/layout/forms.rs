@@ -1,5 +1,7 @@
 //! The forms for a job and a reservation: reached from Details, and filled in.
 
+use std::assert_matches;
+
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use switchyard_actions::thing::Thing;
@@ -57,8 +59,9 @@ fn an_impossible_size_is_explained_and_a_possible_one_is_submitted() {
     set(&page, "Submit", None);
     page.run_steps(2);
     let sent = &page.state().sent;
-    assert!(
-        matches!(&sent[..2], [Intent::Do(Command::SubmitJob(job)), Intent::Select(Some(Thing::Job(_)))] if job.nodes == 4)
+    assert_matches!(
+        &sent[..2],
+        [Intent::Do(Command::SubmitJob(job)), Intent::Select(Some(Thing::Job(_)))] if job.nodes == 4
     );
     assert_eq!(sent.last(), Some(&Intent::ShowSubmitJob(false)));
 }

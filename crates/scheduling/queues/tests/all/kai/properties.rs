@@ -1,5 +1,6 @@
 //! Seeded random clusters, jobs and objects.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 
 use rand::RngExt as _;
@@ -118,8 +119,9 @@ fn checked_cycle(scheduler: &mut QueueScheduler, now: SimTime, draws: &mut Strea
         assert_eq!(decisions.iter().filter(starts).count(), expected_starts, "{}", job.name);
         if decisions.is_empty() && job.pods.iter().any(Pod::is_pending) {
             let verdict = steps.last().map(|step| step.kind);
-            assert!(
-                matches!(verdict, Some(StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait)),
+            assert_matches!(
+                verdict,
+                Some(StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait),
                 "{steps:?}"
             );
         }

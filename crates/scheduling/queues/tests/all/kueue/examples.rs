@@ -1,5 +1,6 @@
 //! Small cases that were checked by hand.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use serde_json::json;
@@ -285,5 +286,5 @@ fn v1beta1_queues_borrow_and_preempt_in_their_first_flavor() {
     assert_eq!(&*admission(&scheduler, 1).unwrap().flavor, "gpus");
     let mut urgent = job(2, "a", 1, 4);
     urgent.priority = 1;
-    assert!(matches!(submit(&mut scheduler, urgent)[0].action, Action::Evict(_, Cause::Preempt)));
+    assert_matches!(submit(&mut scheduler, urgent)[0].action, Action::Evict(_, Cause::Preempt));
 }

@@ -1,5 +1,7 @@
 //! Seeded random clusters and events: quota limits always hold, nothing leaks, and odd objects cause no panic.
 
+use std::assert_matches;
+
 use rand::RngExt as _;
 use rand::seq::IndexedRandom as _;
 use serde_json::{Value, json};
@@ -131,7 +133,7 @@ fn check_invariants(scheduler: &QueueScheduler, now: SimTime, random: &mut Strea
         }
         if job.pods.iter().any(Pod::is_pending) {
             let last = steps[&job.id].last().unwrap();
-            assert!(matches!(last.kind, StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait), "{last:?}");
+            assert_matches!(last.kind, StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait, "{last:?}");
         }
     }
     assert!(on_node.iter().zip(NODES).all(|(&used, size)| used <= size), "{on_node:?}");

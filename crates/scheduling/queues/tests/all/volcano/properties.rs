@@ -1,5 +1,6 @@
 //! Seeded random clusters, configurations and jobs.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use rand::RngExt as _;
@@ -149,8 +150,9 @@ fn check_pending_jobs(scheduler: &QueueScheduler, now: SimTime) {
     for job in scheduler.jobs().filter(|job| job.pods.iter().any(Pod::is_pending)) {
         let last = steps[&job.id].last().unwrap();
         // Other draws may start the job.
-        assert!(
-            matches!(last.kind, StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait | StepKind::Start),
+        assert_matches!(
+            last.kind,
+            StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait | StepKind::Start,
             "{last:?}"
         );
     }

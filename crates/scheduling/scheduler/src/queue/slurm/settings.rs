@@ -305,6 +305,8 @@ fn lenient(text: &str) -> Option<i64> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -356,7 +358,7 @@ mod tests {
             }
             for value in bad {
                 let refused = params.set(key, value);
-                assert!(matches!(refused, Err(ParamProblem::OutOfRange { .. })), "{key}={value}");
+                assert_matches!(refused, Err(ParamProblem::OutOfRange { .. }), "{key}={value}");
                 assert_eq!((number.get)(&params), (number.get)(&SlurmParams::default()));
             }
         }

@@ -1,6 +1,7 @@
 //! Small scheduling cases with known start times, including those from slurm-scheduler-lab's tests.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_cmp)]
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use switchyard_model::{
@@ -216,7 +217,7 @@ fn options_stay_with_a_policy() {
     let stored = serde_json::to_string(&policy.backfill_off().backfill_on()).unwrap();
     assert_eq!(behind_an_array(1800, &serde_json::from_str(&stored).unwrap()), 30.0);
     policy.set("bf_max_job_array_resv", "20").unwrap();
-    assert!(matches!(policy.discipline, Discipline::Slurm(_)));
+    assert_matches!(policy.discipline, Discipline::Slurm(_));
 }
 
 /// A 10 s job frees its node just after a round of the main scheduling loop, and a 50 s job just before one.

@@ -1,5 +1,6 @@
 //! Small clusters worked by hand.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use switchyard_model::{GpuSet, PodNode, PodPlacement, PodRecord};
@@ -60,7 +61,7 @@ fn packing_leaves_room_for_the_last_pod_and_random_placement_does_not() {
         match run.outcomes[2] {
             Ok(_) => all += 1,
             Err(reason) => {
-                assert!(matches!(reason, PodReason::Fragmented(_)), "{reason:?}");
+                assert_matches!(reason, PodReason::Fragmented(_));
                 let said = format!("{reason} {}", reason.evidence());
                 let expected = "Needs 4 GPUs on one node; 4 are free, but no node has all the resources it needs. \
                     0 of 3 nodes are available: 3 lack GPU.";

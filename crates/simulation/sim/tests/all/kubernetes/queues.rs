@@ -1,5 +1,6 @@
 //! Kueue, Volcano and KAI in the world: the log holds their admissions and evictions, and the schedule is that of a replay.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -57,8 +58,9 @@ fn reasons_are_the_same_whenever_they_are_first_read() {
         run_to(&mut unread, 60);
         let plan = Arc::clone(unread.clone().plan().unwrap());
         let reason = &plan.waiting[0].reason;
-        assert!(
-            matches!(reason, Reason::Queued { kind: StepKind::NoQuota | StepKind::NoRoom, .. }),
+        assert_matches!(
+            reason,
+            Reason::Queued { kind: StepKind::NoQuota | StepKind::NoRoom, .. },
             "{policy}"
         );
 
@@ -78,7 +80,7 @@ fn turning_reclaim_on_evicts_a_borrower_and_says_why() {
         run_to(&mut world, 60);
         assert_eq!(running(&world), [1, 2], "{policy}");
         let last = world.pending_steps()[&JobId(3)].last().unwrap().kind;
-        assert!(matches!(last, StepKind::NoQuota | StepKind::NoRoom), "{policy}: {last:?}");
+        assert_matches!(last, StepKind::NoQuota | StepKind::NoRoom, "{policy}: {last:?}");
 
         world.apply(Command::SetReclaim(true)).unwrap();
         run_to(&mut world, 80);
