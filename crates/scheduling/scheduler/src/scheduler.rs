@@ -32,7 +32,7 @@ use crate::{
 /// | Fair-share usage | [`replay_usage`](Self::replay_usage) |
 ///
 /// Its timers and retry queues start over. Everything else is a cache that saves it from rescanning the cluster.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Scheduler {
     policy: Policy,
     explains: bool,
@@ -56,6 +56,23 @@ pub struct Scheduler {
     standstill: Standstill,
     pub(crate) throttle: Throttle,
     pub(crate) work: Work,
+}
+
+// A derived `clone` is `#[inline]`, so every crate that calls it would compile it again, along with each field's `clone`.
+impl Clone for Scheduler {
+    fn clone(&self) -> Self {
+        Scheduler {
+            policy: self.policy.clone(),
+            room: self.room.clone(),
+            queue_tracker: self.queue_tracker.clone(),
+            ranker: self.ranker.clone(),
+            discipline_state: self.discipline_state.clone(),
+            booked: self.booked.clone(),
+            planned: self.planned.clone(),
+            revised: self.revised.clone(),
+            ..*self
+        }
+    }
 }
 
 impl Scheduler {

@@ -56,7 +56,7 @@ use crate::expect::{Expectation, Unmet};
 use crate::net::InFlightMessage;
 
 /// The simulated world.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct World {
     context: SimContext,
     replicas: Vec<Replica>,
@@ -86,6 +86,29 @@ pub struct World {
     unmet: Vec<Unmet>,
     digest: RunDigest,
     steps: u64,
+}
+
+// A derived `clone` is `#[inline]`, so every crate that calls it would compile it again, along with each field's `clone`.
+impl Clone for World {
+    fn clone(&self) -> Self {
+        World {
+            context: self.context.clone(),
+            replicas: self.replicas.clone(),
+            agents: self.agents.clone(),
+            login: self.login.clone(),
+            failures: self.failures.clone(),
+            jobs: Arc::clone(&self.jobs),
+            original_jobs: Arc::clone(&self.original_jobs),
+            labels: self.labels.clone(),
+            planned: self.planned.clone(),
+            hidden: Arc::clone(&self.hidden),
+            interventions: self.interventions.clone(),
+            rejected_commands: self.rejected_commands.clone(),
+            expected: self.expected.clone(),
+            unmet: self.unmet.clone(),
+            ..*self
+        }
+    }
 }
 
 /// The reason that [`World::run_until`] returned.
