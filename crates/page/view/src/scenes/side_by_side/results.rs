@@ -27,7 +27,7 @@ const WEIGHTS: LabLink =
     LabLink { name: "fair-share", title: "Fair share", question: "Whose job goes first?" };
 const GANGS: LabLink =
     LabLink { name: "gangs", title: "Gangs and fragmentation", question: "Why start all pods at once?" };
-const ON_KTH: &str = "It depends on the jobs. On a real trace (KTH), exact limits make waits shorter.";
+const DEPENDS_ON_JOBS: &str = "It depends on the jobs. With other jobs, exact limits can shorten the waits.";
 
 /// What the workers have found out about a pair so far.
 pub(super) struct Results<'a> {
@@ -104,7 +104,7 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
     let is_surprising = is_about_limits && row.verdict == Some(Verdict::Worse) && !findings.is_sliced;
     let detail = waits.utilization_sentence();
     lead.explanation =
-        [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.mismatch }].join("\n");
+        [&*findings.caution, &detail, if is_surprising { DEPENDS_ON_JOBS } else { &row.mismatch }].join("\n");
     // A phone has no room for the cautions themselves.
     if !findings.caution.is_empty() {
         lead.footnote = "A real cluster may behave differently.";
